@@ -10,6 +10,7 @@ import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { readYamlText } from '../inputs/scenario/yaml_text.ts';
 import { defaultDeployment } from '../inputs/versions/previous.ts';
 import { mayBeNeeded } from '../model/blocked.ts';
+import type { Place } from '../model/capabilities.ts';
 import type { WithContainers } from '../model/containers.ts';
 import { hasCode } from '../model/error.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
@@ -25,7 +26,7 @@ import { type AuditRow, isSound, mayBeCrowded, readRow, unrunRow, whyPointless }
 import { type Base, LOAD_MS_MAX, rowScenario } from './scenarios.ts';
 import { schedule, type Turn } from './schedule.ts';
 
-export interface AuditOptions extends Choice, Pick<RowRunsOptions, 'failFast' | 'faultFor'> {
+export interface AuditOptions extends Choice, Pick<RowRunsOptions, 'failFast'> {
   /** The scenario that has the load. */
   readonly base: LoadedScenario;
   readonly ci: boolean;
@@ -70,13 +71,21 @@ export async function audit(engine: Engine, options: AuditOptions): Promise<Audi
   const { rows, leftOut } = wanted.rows.some(({ fault }) => fault === 'deploy')
     ? derive(await defaultDeployment(base.manifest, base.home, engine.signals.signal))
     : wanted;
-  return new Audit(engine, options, rows, leftOut, lane).run();
+  return new Audit(engine, options, { rows, leftOut, inTurn: whyInTurn(base.manifest, place) }, lane).run();
 }
 
 /** Says why rows cannot run side by side unless the user asks for it. */
-function whyInTurn({ containers, allow = [] }: WithContainers): string | undefined {
+function whyInTurn({ containers, allow = [] }: WithContainers, place: Place): string | undefined {
   if (containers === undefined) return 'only a Compose project has copies that surely share no port and no file';
+  if (place.abilities.local !== true) return 'Gameday cannot see how much room the cluster has';
   return allow.length > 0 ? 'the hosts in `allow` would get the load of all copies' : undefined;
+}
+
+interface Plan {
+  readonly rows: readonly PlannedRow[];
+  readonly leftOut: readonly LeftOut[];
+  /** Why one row runs at a time, if it does. */
+  readonly inTurn: string | undefined;
 }
 
 class Audit {
@@ -89,6 +98,7 @@ class Audit {
   readonly #dropped = new Map<PlannedRow, LeftOut>();
   readonly #results = new Map<PlannedRow, RowResult>();
   readonly #running = new Set<PlannedRow>();
+  readonly #inTurn: string | undefined;
   readonly #lanesMax: number;
   readonly #ownLane: Lane;
   readonly #lanes: (Lane | undefined)[] = [];
@@ -96,17 +106,18 @@ class Audit {
   readonly #budget: Budget<PlannedRow>;
   #isStopped = false;
 
-  constructor(engine: Engine, options: AuditOptions, rows: readonly PlannedRow[], leftOut: LeftOut[], lane: Lane) {
+  constructor(engine: Engine, options: AuditOptions, { rows, leftOut, inTurn }: Plan, lane: Lane) {
     const { base, ci, faultFor = FAULT_LENGTHS_MS[0], jobs } = options;
     this.#engine = engine;
     this.#options = options;
     this.#rows = rows;
     this.#leftOut = leftOut;
+    this.#inTurn = inTurn;
     this.#ownLane = lane;
     const [source] = parseScenario(readYamlText(resolve(base.home, base.file)), base.file).readings;
     const loadMs = base.scenario.load.durationMs;
     this.#base = { source: source as ScenarioSource, loadMs, ci };
-    const wanted = jobs ?? (whyInTurn(base.manifest) === undefined ? lanesMax() : 1);
+    const wanted = jobs ?? (inTurn === undefined ? lanesMax() : 1);
     this.#lanesMax = engine.ownCommand === undefined ? 1 : Math.min(wanted, rows.length);
     const pace = { faultMs: faultFor, loadMs: Math.min(loadMs, LOAD_MS_MAX), lanes: this.#lanesMax };
     this.#budget = new Budget(rows, { ...options, ...pace, note: engine.note });
@@ -150,7 +161,7 @@ class Audit {
     note(`auditing ${base.manifest.name}: ${counted(this.#rows.length, 'row')}${services}`);
     for (const [reason, same] of Map.groupBy(this.#leftOut, (each) => each.reason))
       note(`  skipping ${listText(same.map(({ name }) => name))}: ${reason}`);
-    const inTurn = jobs === undefined && this.#rows.length > 1 && whyInTurn(base.manifest);
+    const inTurn = jobs === undefined && this.#rows.length > 1 && this.#inTurn;
     if (inTurn) note(`  one row at a time, since ${inTurn}; \`--jobs\` runs more`);
   }
 
@@ -239,12 +250,12 @@ class Audit {
 
   /** Resolves with undefined if the row is left out, or a signal came before it had a run. */
   async #runRow({ row: planned, lane }: Turn<PlannedRow>): Promise<RowResult | undefined> {
-    const { service, fault } = planned;
+    const { service, fault, faultMs = this.#budget.pace.faultMs } = planned;
     const ofService = [...this.#results.values()].filter(({ row }) => row.service === service && row.clients);
     const isUsed = ofService.some(({ row, run }) => row.clients!.isNoticed || isSound(run!.record));
     const startMs =
       ofService[0]?.run?.record.faults[0]?.firstStartMs ?? (fault === 'replica' ? this.#budget.pace.startMs : 0);
-    const first = { attempt: { service, fault }, isUsed, startMs, faultMs: this.#budget.pace.faultMs };
+    const first = { attempt: { service, fault }, isUsed, startMs, faultMs };
     try {
       const { run, row, variant } = await this.#runsOf(lane).decide(first);
       // The file has to repeat the run that counts, which need not be the last.

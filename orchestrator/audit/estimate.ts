@@ -21,8 +21,8 @@ const END_MS = 9000;
 /** Rows start and are judged more slowly beside others, and wait for room. */
 const CROWDING = 1.35;
 
-export function rowMs({ fault }: Experiment, pace: Pace): number {
-  const loadMs = ROWS[fault].loadMs ?? (fault === 'load' ? pace.loadMs : AROUND_FAULT_MS + pace.faultMs);
+export function rowMs({ fault, faultMs }: Experiment & Partial<Pick<Pace, 'faultMs'>>, pace: Pace): number {
+  const loadMs = ROWS[fault].loadMs ?? (fault === 'load' ? pace.loadMs : AROUND_FAULT_MS + (faultMs ?? pace.faultMs));
   return pace.startMs + loadMs + END_MS;
 }
 

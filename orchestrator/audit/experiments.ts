@@ -9,11 +9,14 @@ import { dataFoldersOf, type WithContainers } from '../model/containers.ts';
 import { type AllDependencies, findDependencies } from '../model/dependencies.ts';
 import { GamedayError } from '../model/error.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
+import { FAULT_LENGTHS_MS } from './fault_length.ts';
 import { type Experiment, ROW_KINDS, ROWS, type RowKind, rowName } from './row_kinds.ts';
 
 export interface PlannedRow extends Experiment {
   /** Its fault as a scenario writes it, without a name and times. Absent if it has only a load. */
   readonly strike?: Readonly<Record<string, unknown>> | undefined;
+  /** The length of its fault, if that has to be longer than usual. */
+  readonly faultMs?: number;
 }
 
 export interface LeftOut {
@@ -35,13 +38,16 @@ export interface Choice {
   readonly isOfDependencies: boolean;
   /** Services, kinds of rows and names of rows. */
   readonly only?: readonly string[] | undefined;
+  /** The length of every fault, in milliseconds. */
+  readonly faultFor?: number | undefined;
 }
 
 /** The rows of `run --dependencies`. */
 const OF_DEPENDENCIES: readonly RowKind[] = ['pause', 'kill', 'slow', 'failover'];
 
 /** Returns the rows, the most telling first. Throws USAGE if there is none, or if `only` names what does not exist. */
-export function deriveRows(project: Project, { isOfDependencies, only }: Choice) {
+export function deriveRows(project: Project, choice: Choice) {
+  const { isOfDependencies, only } = choice;
   const found = findDependencies(project.base.manifest);
   // A service that is no dependency is broken only if it is named.
   const others = found.others.filter(({ name }) => isOfDependencies || !found.tested.includes(name));
@@ -49,7 +55,9 @@ export function deriveRows(project: Project, { isOfDependencies, only }: Choice)
   const all = (isOfDependencies ? OF_DEPENDENCIES : ROW_KINDS).flatMap((fault) => {
     const on = { dependency: services, tested: found.tested, system: [listText(found.tested)] }[ROWS[fault].on];
     const own = ROWS[fault].isAlsoOnTested ? found.tested : [];
-    return [...new Set([...on, ...own])].map((service): Experiment => ({ service, fault }));
+    // The budget of any workload can block the drain of a node.
+    const budgeted = fault === 'evict' ? (found.budgeted ?? []).filter(found.targetOf) : [];
+    return [...new Set([...on, ...own, ...budgeted])].map((service): Experiment => ({ service, fault }));
   });
   const none = `there is no service that ${listText(found.tested)} depends on`;
   if (all.length === 0)
@@ -60,7 +68,7 @@ export function deriveRows(project: Project, { isOfDependencies, only }: Choice)
     ROWS[fault].on !== 'dependency' || !others.some(({ name }) => name === service);
   const chosen = only === undefined ? all.filter(isUsual) : named(all, only, isUsual);
   const skipped: LeftOut[] = only === undefined ? others : [];
-  const planned = chosen.flatMap((each) => planRow(each, project, found, only) ?? []);
+  const planned = chosen.flatMap((each) => planRow(each, project, found, choice) ?? []);
   const rows = planned.filter((each) => 'fault' in each);
   const leftOut = [...skipped, ...planned.filter((each) => 'reason' in each)];
   if (rows.length > 0) return { rows, leftOut };
@@ -90,15 +98,20 @@ function planRow(
   row: Experiment,
   project: Project,
   found: AllDependencies,
-  only?: readonly string[],
+  { only, faultFor }: Choice,
 ): PlannedRow | LeftOut | undefined {
   const { service, fault } = row;
   const name = rowName(row);
   const strike = ROWS[fault].fault?.(targetOf(row, project, found));
   const senseless = whySenseless(row, found);
   if (senseless !== undefined && !only?.includes(name)) return undefined;
-  const reason = senseless ?? whyUnsupported(row, strike, project) ?? whyImpossible(service, fault, project);
+  const unsupported = whyUnsupported(row, strike, project);
+  if (unsupported !== undefined && ROWS[fault].isSupervised && !only?.some((word) => word === name || word === fault))
+    return undefined;
+  const reason = senseless ?? unsupported ?? whyImpossible(service, fault, project);
   if (reason !== undefined) return { name, reason };
+  const livenessMs = fault === 'kill' && !found.isStandIn(service) ? (found.livenessMs?.(service) ?? 0) : 0;
+  if (faultFor === undefined && livenessMs > FAULT_LENGTHS_MS[0]) return { ...row, strike, faultMs: livenessMs };
   return { ...row, strike: fault === 'deploy' ? { ...strike, ...project.deployment } : strike };
 }
 

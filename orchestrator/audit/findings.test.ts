@@ -187,3 +187,21 @@ test.each([
 ])('%j is refused', (text, message) => {
   expect(() => read(text)).toThrow(message);
 });
+
+test('the findings of Kubernetes have its causes, and a rollout and an eviction share one', () => {
+  const replaced = (way: 'rollout' | 'evict', text: string, more: object) => {
+    const supervised = { way, service: 'api', flaws: { stop: 'api has no preStop hook' } };
+    const findings = [{ kind: 'fault', result: 'fail', subject: 'dies', text }];
+    const fault = { kind: way, rollout: { supervised, phases: [], ...more } };
+    return judgedRow(PAGES, { row: { service: 'api', fault: way }, result: 'fail', findings, fault });
+  };
+  const phases = [{ kind: 'stop', from: 0, clients: { requests: 9, failed: 2, dropped: 2 } }];
+  const rolled = replaced('rollout', '2 requests failed while the pods of api were rolled out', { phases });
+  const evicted = replaced('evict', '2 requests failed while the pods of api were evicted', { phases });
+  const blocked = replaced('evict', 'no drain', { stopped: { result: 'fail', text: 'no drain', cause: 'the budget' } });
+  expect(idsOf([rolled, evicted])).toEqual(['api-rollout/dropped-requests api-evict/dropped-requests fails']);
+  expect(findingsOf([blocked, rolled], new Map())).toMatchObject([
+    { id: 'api-rollout/dropped-requests', cause: 'api has no preStop hook.' },
+    { id: 'api-evict/blocked-drain', text: 'No drain.', cause: 'The budget.' },
+  ]);
+});

@@ -6,7 +6,7 @@ import { formatDuration } from '../model/duration.ts';
 import type { Finding } from '../model/findings.ts';
 import { type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
-import { countsOf, failureOf, harmsOf, type Phase } from '../model/rollout.ts';
+import { countsOf, failureOf, harmsOf, type Phase, type Rollout } from '../model/rollout.ts';
 import type { UntrustedMetric } from '../model/verdict.ts';
 import { plainText } from '../print/document.ts';
 import { answerOf, dashboardLines, readingText } from '../report/index.ts';
@@ -20,6 +20,8 @@ const HARMS = [
   'bad-deployment',
   'no-recovery',
   'crash',
+  'dropped-requests',
+  'blocked-drain',
   'leak',
   'failure',
   'dead-alert',
@@ -171,10 +173,7 @@ function deadPanel(line: string): Sighting[] {
 /** All that fails after a fault is one finding. Without a fault, an alert and a threshold may each have a cause of their own. */
 function failures(row: AuditRow, record: RunRecord, reasons: readonly Reason[]): Sighting[] {
   const { rollout } = record.faults[0] ?? {};
-  const harms = [
-    ...reasons.map((reason) => harmOf(reason, row)),
-    rollout?.from && failureOf(rollout) && 'bad-deployment',
-  ];
+  const harms = [...reasons.map((reason) => harmOf(reason, row)), rollout && harmOfRollout(rollout)];
   const harm = HARMS.find((each) => harms.includes(each))!;
   const { headline, story = [] } = answerOf(record);
   // A row without a label continues the one before it.
@@ -204,6 +203,14 @@ function failures(row: AuditRow, record: RunRecord, reasons: readonly Reason[]):
     ];
   });
   return harm === 'failure' && further.length > 0 ? further : [main, ...further];
+}
+
+function harmOfRollout(rollout: Rollout): Harm | undefined {
+  const { from, supervised, stopped } = rollout;
+  if (failureOf(rollout) === undefined) return undefined;
+  if (supervised === undefined) return from === undefined ? undefined : 'bad-deployment';
+  if (stopped?.result !== 'fail') return 'dropped-requests';
+  return supervised.way === 'evict' ? 'blocked-drain' : 'bad-deployment';
 }
 
 function harmOf({ kind, subject }: Reason, row: AuditRow): Harm {
@@ -266,6 +273,10 @@ function lostRequests(row: AuditRow, { faults: [fault] }: RunRecord): Sighting[]
     const text = `When ${rowTitle(row, 'was')}, ${sawText(row.clients!)}.`;
     return during.failed > LOST_SHARE_MAX * during.requests ? [warning('lost-requests', rowName(row), text)] : [];
   }
+  if (rollout.supervised !== undefined)
+    return harmsOf(rollout).flatMap(({ result, text }) =>
+      result === 'remark' && !rollout.phases[1]!.isOnlyReplica ? warning('lost-requests', row.service, `${text}.`) : [],
+    );
   const lostIn = (wanted: Phase['kind']) =>
     countsOf(rollout.phases.filter(({ kind, isOnlyReplica }) => kind === wanted && !isOnlyReplica)).failed;
   const [stopping, starting] = [lostIn('stop'), lostIn('start')];

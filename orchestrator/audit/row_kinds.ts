@@ -14,6 +14,8 @@ export interface RowSpec {
   readonly fault?: (target: string) => Readonly<Record<string, unknown>>;
   /** Set if its fault takes as long as it takes, so that a run with a longer one would show no more. */
   readonly hasOwnLength?: true;
+  /** Set if Kubernetes replaces the replicas, which may take minutes. No other place has such a row. */
+  readonly isSupervised?: true;
   /** Set if it needs members that no row has used, and leaves none that another could use. */
   readonly needsNewCopy?: true;
   /** Set if calls get no answer, or no whole one. Requests that wait under other faults may only stand in a queue. */
@@ -32,6 +34,7 @@ export interface RowSpec {
 export const GROWTH_MS = 150_000;
 
 const HTTP = { on: 'dependency', needsNewCopy: true } as const;
+const SUPERVISED = { on: 'tested', hasOwnLength: true, isSupervised: true } as const;
 const LOAD = { on: 'system', hasOwnLength: true, needsNewCopy: true } as const;
 
 /**
@@ -48,6 +51,8 @@ const TABLE = {
     fault: (http) => ({ http, status: 429, headers: { 'Retry-After': 2 } }),
   },
   deploy: { on: 'tested', state: 'deployed', fault: (deploy) => ({ deploy }), hasOwnLength: true, needsNewCopy: true },
+  rollout: { ...SUPERVISED, state: 'rolled out', fault: (rollout) => ({ rollout }) },
+  evict: { ...SUPERVISED, state: 'evicted', fault: (evict) => ({ evict }) },
   slow: { on: 'dependency', state: 'slow', fault: (latency) => ({ latency, delay: DELAY }) },
   'http-hang': {
     ...HTTP,

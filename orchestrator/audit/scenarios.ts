@@ -27,6 +27,8 @@ const RECONNECT_MS = 15_000;
 const SLACK_MS = 8000;
 /** The time that the steps of a restart or a deployment may take. The load ends sooner if they do. */
 const STEPS_MS = 120_000;
+/** Each pod may use up its grace period, and take a minute to start. */
+const SUPERVISED_MS = 600_000;
 /** A scenario with a longer load is a soak, and its row is cut to this. */
 export const LOAD_MS_MAX = 120_000;
 /** A leak that ends the service within this time fails its row. */
@@ -84,7 +86,7 @@ export function rowScenario({ source: written, loadMs, ci }: Base, row: PlannedR
 }
 
 function ofFault(base: ScenarioSource, row: PlannedRow, { isUsed, isPatient, faultMs, startMs = 0 }: RowOptions) {
-  const { hasOwnLength, on, isAlsoOnTested } = ROWS[row.fault];
+  const { hasOwnLength, isSupervised, on, isAlsoOnTested } = ROWS[row.fault];
   // A new start may take twice as long as the first.
   const restartMs = row.strike!.kill ? 1000 * Math.ceil((2 * startMs) / 1000) : 0;
   const recoveryMs = Math.max(RECOVERY_MS_MIN, Math.max(faultMs, restartMs) + RECONNECT_MS);
@@ -92,8 +94,9 @@ function ofFault(base: ScenarioSource, row: PlannedRow, { isUsed, isPatient, fau
   const settle = isPatient ? recovery : (base.settle ?? durationLiteral(CALM_MS));
   const afterMs = parseDuration(recovery)! + Math.max(CALM_MS, parseDuration(settle)!);
   const times = { at: durationLiteral(BEFORE_MS), heal_after: hasOwnLength ? undefined : durationLiteral(faultMs) };
+  const stepsMs = isSupervised ? SUPERVISED_MS : STEPS_MS;
   return {
-    durationMs: BEFORE_MS + (hasOwnLength ? STEPS_MS : faultMs) + afterMs + SLACK_MS,
+    durationMs: BEFORE_MS + (hasOwnLength ? stepsMs : faultMs) + afterMs + SLACK_MS,
     faults: [{ name: rowName(row), ...row.strike, ...times }],
     judge: 'recovery',
     objectives: { recovery },

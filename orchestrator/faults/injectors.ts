@@ -22,6 +22,7 @@ import { injectWithEffect, processFaults } from './process.ts';
 import { type RolloutOptions, rollingRestart } from './rollout.ts';
 import { shortageFaults } from './shortage.ts';
 import { type Pressure, spike } from './spike.ts';
+import { supervised } from './supervised.ts';
 import type { Fault, Faults } from './types.ts';
 
 export interface FaultsOptions {
@@ -92,6 +93,8 @@ export function createFaults({
     ...shortageFaults(nodeState),
     exec: execFault(),
     deploy: deploy(ofProcesses.restart, rollout),
+    rollout: supervised('rollout', cluster?.workloads, rollout),
+    evict: supervised('evict', cluster?.workloads, rollout),
     restart: rollout?.restartsInTurns ? rollingRestart(ofProcesses.restart, rollout) : ofProcesses.restart,
     spike: spike(pressure),
     silence: silence(silencers),

@@ -18,7 +18,7 @@ import type { Schedule } from './schedule.ts';
 import type { Fault, Heal, Strike } from './types.ts';
 
 /** The clients are compared with this much of the time before. */
-const BEFORE_MS = 30_000;
+export const BEFORE_MS = 30_000;
 /** How long the old code serves on the new schema, and beside the first new replica. */
 const WATCH_MS = 5000;
 /** nginx avoids a replica for 10 s after a failure. A quicker roll would leave it none to try. */

@@ -23,7 +23,9 @@ const WITH_JOB = {
 const WITHOUT_JOB = { ...VERSION, phases: [phase('before', 0), ...ROLL] };
 
 /** What becomes of the request that begins in this second. By default it is served in 10 ms. */
-type Fate = (second: number) => { readonly fails?: boolean; readonly endsAt?: number } | false;
+type Fate = (
+  second: number,
+) => { readonly fails?: boolean; readonly status?: string; readonly endsAt?: number } | false;
 
 /** Plays ten requests a second for 50 s. */
 function play(rollout: Rollout, fate: Fate): Rollout {
@@ -31,9 +33,16 @@ function play(rollout: Rollout, fate: Fate): Rollout {
   const counts = new RolloutCounts({ faults: [fault] } as unknown as RunRecord);
   const batches = Array.from({ length: 500 }, (_, place): Batch => {
     const second = place / 10;
-    const { fails = false, endsAt = second + 0.01 } = fate(second) || {};
+    const { fails = false, status = '500', endsAt = second + 0.01 } = fate(second) || {};
     const tally = new RequestTally(1, Number(fails), endsAt - second).addDuration(endsAt - second);
-    return { kind: 'http', tags: {}, startedAt: 1000 * second, from: 1000 * endsAt, to: 1000 * endsAt, tally };
+    return {
+      kind: 'http',
+      tags: fails ? { status } : {},
+      startedAt: 1000 * second,
+      from: 1000 * endsAt,
+      to: 1000 * endsAt,
+      tally,
+    };
   });
   for (const batch of batches.sort((one, other) => one.to - other.to)) counts.add(batch);
   return counts.withCounts(fault, { counted: 'requests', seconds: [] } as unknown as Timeline).rollout!;
@@ -101,4 +110,45 @@ test.each<[string, Fate]>([
   ['requests that began before it are slow', waitsIn(5, 11.5)],
 ])('blames no migration if %s', (_, fate) => {
   expect(told(WITH_JOB, fate).filter((text) => text.startsWith('fail'))).toEqual([]);
+});
+
+const FLAWS = { stop: 'api has no preStop hook', gap: 'api had no ready pod' };
+const ROLLED: Rollout = {
+  supervised: { way: 'rollout', service: 'api', flaws: FLAWS },
+  phases: [phase('before', 0), phase('mixed', 10, 'api'), phase('stop', 15, 'api'), phase('after', 20)],
+};
+const answers =
+  (status: string, fits: (second: number) => boolean): Fate =>
+  (second) =>
+    fits(second) && { fails: true, status };
+
+test('fails a rollout for one dropped request, and names the flaw of its phase', () => {
+  const cutOff: Fate = (second) => second === 14.9 && { fails: true, status: '0', endsAt: 15.2 };
+  expect(harmsOf(play(ROLLED, cutOff))).toEqual([
+    { result: 'fail', text: '1 request failed while the pods of api were rolled out', cause: FLAWS.stop },
+  ]);
+  const early = answers('502', (second) => second === 12);
+  expect(harmsOf(play(ROLLED, early))).toMatchObject([{ result: 'fail', cause: undefined }]);
+});
+
+test('fails a rollout in which the service itself answers with errors', () => {
+  const closing = answers('500', (second) => second >= 15 && second < 16);
+  expect(told(ROLLED, closing)).toEqual(['fail: 10 requests failed while the pods of api were rolled out']);
+});
+
+test.each<[string, Rollout, Fate]>([
+  ['one request gets a 500', ROLLED, answers('500', (second) => second === 16)],
+  ['the service drops requests all the time', ROLLED, answers('503', (second) => second % 2 === 0)],
+  [
+    'its only replica has to stop first',
+    { ...ROLLED, phases: ROLLED.phases.map((each) => ({ ...each, isOnlyReplica: true })) },
+    answers('0', (second) => second >= 15 && second < 20),
+  ],
+  [
+    'it is that of a dependency',
+    { ...ROLLED, supervised: { ...ROLLED.supervised!, isDependency: true } },
+    answers('503', (second) => second >= 15 && second < 20),
+  ],
+])('only remarks on a rollout if %s', (_, rollout, fate) => {
+  expect(told(rollout, fate)).toEqual([expect.stringMatching(/^remark: \d+ requests? failed while the pods of api/)]);
 });

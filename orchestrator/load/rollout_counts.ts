@@ -4,7 +4,7 @@
  */
 
 import { type FaultRecord, injectionName, type RunRecord } from '../model/record.ts';
-import { type Batch, countedAs, isOutsideLoad, isRejected } from '../model/requests/batch.ts';
+import { type Batch, countedAs, isDropped, isOutsideLoad, isRejected } from '../model/requests/batch.ts';
 import { RequestTally } from '../model/requests/tally.ts';
 import { countsOf, type Phase, type PhaseCounts } from '../model/rollout.ts';
 import { Counts } from '../model/timeline/counts.ts';
@@ -17,7 +17,7 @@ class Counter {
   readonly #phases: readonly Phase[];
   readonly #until: number;
   readonly #usual = new RequestTally();
-  readonly #counts: PhaseCounts[];
+  readonly #counts: Required<PhaseCounts>[];
 
   constructor({ rollout, injectedAt = 0 }: FaultRecord, { faults }: RunRecord) {
     this.#phases = rollout!.phases;
@@ -26,7 +26,7 @@ class Counter {
     this.#counts = this.#phases.map(() => countsOf([]));
   }
 
-  add({ kind, tally, startedAt, from, to }: Batch, failed: number): void {
+  add({ kind, tags, tally, startedAt, from, to }: Batch, failed: number): void {
     const counts = this.#at(failed > 0 ? startedAt : to, to);
     if (counts === undefined) return;
     if (kind === 'check') {
@@ -37,6 +37,7 @@ class Counter {
     if (counts === this.#counts[0]) this.#usual.add(tally);
     counts.requests += tally.count;
     counts.failed += failed;
+    if (isDropped(kind, tags)) counts.dropped += failed;
     const limit = Math.max(STALL.secondsMin, STALL.timesUsual * (this.#usual.quantile(0.95) ?? 0));
     const durations = tally.timed === 1 ? [[tally.seconds, 1] as const] : tally.durations();
     for (const [seconds, times] of durations.filter(([each]) => each > limit)) {
@@ -53,7 +54,9 @@ class Counter {
     for (const { from, to, routes } of timeline.seconds) {
       const { unanswered } = Counts.sum(clientRoutes(timeline).map((route) => routes.get(route)));
       const own = unanswered > 0 && this.#stall(from, to + 1000 * STALL.secondsMin, unanswered, timeline.end - to);
-      if (own) own.requests += unanswered;
+      if (!own) continue;
+      own.requests += unanswered;
+      own.dropped += unanswered;
     }
     const rounded = (counts: PhaseCounts) =>
       Object.fromEntries(Object.entries(counts).map(([key, value]) => [key, Math.max(0, Math.round(value))]));
@@ -63,7 +66,7 @@ class Counter {
     }));
   }
 
-  #stall(from: number, to: number, times: number, ms: number): PhaseCounts | undefined {
+  #stall(from: number, to: number, times: number, ms: number): Required<PhaseCounts> | undefined {
     const counts = this.#at(from, to);
     if (counts === undefined) return undefined;
     counts.stalled += times;
@@ -72,11 +75,11 @@ class Counter {
   }
 
   /** Returns the counts of the first replacement within these times, or else those of the phase at their end. */
-  #at(from: number, to: number): PhaseCounts | undefined {
+  #at(from: number, to: number): Required<PhaseCounts> | undefined {
     if (to >= this.#until) return undefined;
     const [first, last] = [from, to].map((time) => this.#phases.findLastIndex((phase) => phase.from <= time));
     const replacement = this.#phases.findIndex(
-      ({ kind }, place) => place >= first! && place <= last! && (kind === 'stop' || kind === 'start'),
+      ({ kind }, place) => place >= first! && place <= last! && ['stop', 'start', 'gap'].includes(kind),
     );
     return this.#counts[replacement >= 0 ? replacement : last!];
   }

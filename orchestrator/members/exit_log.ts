@@ -100,6 +100,7 @@ export class ExitLog {
     const target = targets[0]!;
     const marks = {
       ...(member.name !== name && { member: member.name }),
+      ...(details.diagnosis && { diagnosis: details.diagnosis }),
       ...(wasRestarted && { wasRestarted }),
       ...(isRestart && { restarts: [at] }),
       ...(mayExit(member, scenario, manifest) && { isAllowed: true as const }),

@@ -10,6 +10,7 @@ import type { Moves, Network } from './network.ts';
 import type { ClusterNode } from './node.ts';
 import type { ScrapedContainers, TargetGroup } from './scraping.ts';
 import type { ClusterWatch } from './watch/cluster_watch.ts';
+import type { Workloads } from './workloads.ts';
 
 export type { ClusterOptions, ReadyOptions } from './options.ts';
 export type { ClusterNode, ExitDetails, NodeState };
@@ -63,6 +64,8 @@ export interface Cluster {
   readonly callFaults?: ReadonlyMap<number | string, CallTarget>;
   /** Present if the scenario gives members new addresses. */
   readonly moves?: Moves;
+  /** Present if a supervisor can replace members by its own rules. */
+  readonly workloads?: Workloads;
   /** The connections to each stand-in, by its host. */
   readonly standIns?: ReadonlyMap<string, Pick<Lines, 'set'>>;
   /** Where a script's load goes, if not simply to the nodes. */

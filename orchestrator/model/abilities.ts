@@ -56,6 +56,8 @@ export const RARE_ABILITIES = {
   commands: 'Gameday cannot run a command in these members: use the processes or compose backend',
   /** Members can start from another revision or image, and be replaced while the project's migrations run. */
   deployments: 'only the services of a Compose project can be deployed: use `upgrade`, or the compose backend',
+  /** A supervisor replaces members by its own rules. */
+  rollouts: 'only Kubernetes rolls out and evicts pods: use `restart` with `one_at_a_time`, or the kubernetes backend',
 } as const;
 
 type RareAbility = keyof typeof RARE_ABILITIES;

@@ -10,6 +10,10 @@ export interface Dependencies {
   readonly names: readonly string[];
   /** The other services, each with the reason why it is no dependency. */
   readonly others: readonly { readonly name: string; readonly reason: string }[];
+  /** The services that a PodDisruptionBudget selects. */
+  readonly budgeted?: readonly string[];
+  /** How long a service has to be down until the liveness probe of each caller could have restarted that. */
+  livenessMs?(name: string): number;
   /** False for a service that is known to speak another protocol. */
   speaksHttp?(name: string): boolean;
   /** Returns the target by which a scenario names a service, or undefined if no fault can strike it. */

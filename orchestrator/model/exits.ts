@@ -24,6 +24,8 @@ export interface ExitRecord {
   readonly cause?: string;
   /** The same for its last end, if that has another cause. */
   readonly lastCause?: string;
+  /** A clause that says why its supervisor has ended it. The log then adds nothing. */
+  readonly diagnosis?: string;
   /** Set if its supervisor started it again. */
   readonly wasRestarted?: true;
   /** How often it ended in all. */

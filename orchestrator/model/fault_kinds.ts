@@ -24,6 +24,7 @@ const LINK_FAULT = { ...STATELESS, family: 'link', takesServers: true, unhealed:
 const NODE_FAULT = { ...STATELESS, family: 'node', unhealed: 'serving' } as const;
 const DISK_FAULT = { family: 'disk', needsOwnDisk: true, takesServers: true, unhealed: 'useless' } as const;
 const MEMBER_FAULT = { family: 'member', takesServers: true } as const;
+const SUPERVISED = { ...MEMBER_FAULT, needsNoHeal: true, requires: ['rollouts'] } as const;
 /** What a fault needs that a node injects itself, unless the simulator has it too. */
 export const IN_REAL_NODE = ['faultEndpoints', 'realTime'] as const;
 /** The parameters that make a fault a crash point. */
@@ -357,6 +358,18 @@ const TABLE = {
     needsNoHeal: true,
     requires: ['deployments'],
     participle: 'deployed',
+  },
+  rollout: {
+    ...SUPERVISED,
+    description:
+      'Kubernetes replaces the pods of a workload by its own strategy, as after `kubectl rollout restart`. Needs no `heal_after`.',
+    participle: 'rolled out',
+  },
+  evict: {
+    ...SUPERVISED,
+    description:
+      'Evicts one pod after the other, as draining their nodes does, and as far as a PodDisruptionBudget allows. Needs no `heal_after`.',
+    participle: 'evicted',
   },
   spike: {
     family: 'gameday',

@@ -1,4 +1,7 @@
-/** A deployment, or a rolling restart with `judge: recovery`: its phases, what the clients saw in each, and what that means. Pure. */
+/**
+ * A deployment, a rollout, an eviction, or a rolling restart with `judge: recovery`: its phases, what the clients saw in each, and what
+ * that means. Pure.
+ */
 
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
@@ -14,15 +17,26 @@ export interface Rollout {
   /** Each lasts until the next begins. */
   readonly phases: readonly Phase[];
   /** Why it did not get to its end. */
-  readonly stopped?: { readonly result: 'fail' | 'inconclusive'; readonly text: string } | undefined;
+  readonly stopped?: (Pick<Harm, 'text' | 'cause'> & { readonly result: 'fail' | 'inconclusive' }) | undefined;
+  /** Present if Kubernetes has replaced the replicas. It is meant to lose no request. */
+  readonly supervised?: Supervised;
+}
+
+export interface Supervised {
+  readonly way: 'rollout' | 'evict';
+  readonly service: string;
+  /** Set if the service takes no load. Its callers then decide whether requests fail. */
+  readonly isDependency?: true;
+  /** What in its settings lets requests fail while a replica starts or stops, or while none is ready. Each is a clause. */
+  readonly flaws: { readonly [Kind in 'start' | 'stop' | 'gap']?: string | undefined };
 }
 
 export interface Phase {
   /**
    * `migration`: a job runs. `migrated`: the old code serves on the new schema. `stop` and `start`: a replica is replaced.
-   * `mixed`: that one is ready, and others are still to come.
+   * `mixed`: that one is ready, and others are still to come. `gap`: none is ready.
    */
-  readonly kind: 'before' | 'migration' | 'migrated' | 'stop' | 'start' | 'mixed' | 'after';
+  readonly kind: 'before' | 'migration' | 'migrated' | 'stop' | 'start' | 'mixed' | 'gap' | 'after';
   /** In epoch milliseconds. */
   readonly from: number;
   /** The job or the replica. */
@@ -36,6 +50,8 @@ export interface Phase {
 export interface PhaseCounts {
   requests: number;
   failed: number;
+  /** Those that got no answer, or a gateway's 502, 503 or 504. Absent in older records. */
+  dropped?: number;
   /** Those that took over a second, and three times the usual p95; or were never answered. They may have failed, too. */
   stalled: number;
   /** The longest wait of a stalled request. */
@@ -49,6 +65,8 @@ export interface Harm {
   /** The migration or the new version is at fault if it is `fail`. A `remark` is about the replacement of replicas. */
   readonly result: 'fail' | 'remark';
   readonly text: string;
+  /** A clause that says why, if Kubernetes shows that. */
+  readonly cause?: string | undefined;
   /** Set if requests only waited, which a busy machine may explain. */
   readonly waitedIn?: readonly Phase[];
 }
@@ -57,12 +75,13 @@ export interface Harm {
 const BLOCKED_MS_MIN = 2000;
 const NAMED_MAX = 3;
 
-export function countsOf(phases: readonly Phase[]): PhaseCounts {
+export function countsOf(phases: readonly Phase[]): Required<PhaseCounts> {
   const all = phases.flatMap(({ clients }) => clients ?? []);
-  const sum = (key: keyof PhaseCounts) => all.reduce((total, each) => total + each[key], 0);
+  const sum = (key: keyof PhaseCounts) => all.reduce((total, each) => total + (each[key] ?? 0), 0);
   return {
     requests: sum('requests'),
     failed: sum('failed'),
+    dropped: sum('dropped'),
     stalled: sum('stalled'),
     longestMs: Math.max(0, ...all.map(({ longestMs }) => longestMs)),
     checks: sum('checks'),
@@ -70,7 +89,9 @@ export function countsOf(phases: readonly Phase[]): PhaseCounts {
   };
 }
 
-export function phaseName({ kind, member }: Phase, { from }: Rollout): string {
+export function phaseName({ kind, member }: Phase, { from, supervised }: Rollout): string {
+  if (supervised && (kind === 'stop' || kind === 'mixed'))
+    return kind === 'stop' ? `pods of ${member} stop` : `no pod of ${member} stops`;
   return {
     before: 'before',
     migration: `${member} runs`,
@@ -78,18 +99,20 @@ export function phaseName({ kind, member }: Phase, { from }: Rollout): string {
     stop: `${member} stops`,
     start: `${member} starts`,
     mixed: from === undefined ? `${member} is back` : 'old and new code',
+    gap: `no pod of ${member} is ready`,
     after: 'afterwards',
   }[kind];
 }
 
 /** Returns the gravest first. */
 export function harmsOf(rollout: Rollout): Harm[] {
+  if (rollout.supervised !== undefined) return ofSupervised(rollout, rollout.supervised);
   return [ofJobs(rollout), ofStarts(rollout), ...ofReplacements(rollout)].filter((harm) => harm !== undefined);
 }
 
 /** Says why the deployment fails, if it does. */
 export function failureOf(rollout: Rollout): Harm | undefined {
-  if (rollout.stopped?.result === 'fail') return { result: 'fail', text: rollout.stopped.text };
+  if (rollout.stopped?.result === 'fail') return { ...rollout.stopped, result: 'fail' };
   return harmsOf(rollout).find(({ result }) => result === 'fail');
 }
 
@@ -98,7 +121,11 @@ function phasesOf({ phases }: Rollout, ...kinds: Phase['kind'][]): Phase[] {
 }
 
 /** Whether the phases have clearly more of these than the time before the rollout had. */
-function hasMore(key: 'failed' | 'failedChecks' | 'stalled', phases: readonly Phase[], rollout: Rollout): boolean {
+function hasMore(
+  key: 'failed' | 'dropped' | 'failedChecks' | 'stalled',
+  phases: readonly Phase[],
+  rollout: Rollout,
+): boolean {
   const [now, before] = [countsOf(phases), countsOf(phasesOf(rollout, 'before'))];
   const total = key === 'failedChecks' ? 'checks' : 'requests';
   const expected = (now[total] * (before[key] + 0.5)) / (before[total] + 1);
@@ -189,4 +216,21 @@ function ofReplacements(rollout: Rollout): Harm[] {
     const text = `${seen} while ${listText(names)} ${names.length === 1 ? 'was' : 'were'} ${verb}${why}`;
     return { result: 'remark' as const, text };
   });
+}
+
+/** One dropped request is enough, unless the service drops some anyway. Other failures may be the service's usual ones. */
+function ofSupervised(rollout: Rollout, { way, service, flaws, isDependency }: Supervised): Harm[] {
+  const phases = phasesOf(rollout, 'stop', 'mixed', 'gap');
+  const lostIn = (some: readonly Phase[]) => Math.max(countsOf(some).failed, countsOf(some).dropped);
+  const lost = lostIn(phases);
+  const seen = lost > 0 ? `${counted(lost, 'request')} failed` : waitsText(phases, rollout);
+  if (seen === undefined) return [];
+  const text = `${seen} while the pods of ${service} were ${way === 'evict' ? 'evicted' : 'rolled out'}`;
+  if (phases[0]!.isOnlyReplica)
+    return [{ result: 'remark', text: `${text}: with one replica, that gap cannot be avoided` }];
+  const dropsAnyway = countsOf(phasesOf(rollout, 'before')).dropped > 0;
+  const isDropping = dropsAnyway ? hasMore('dropped', phases, rollout) : countsOf(phases).dropped > 0;
+  if (isDependency || !(isDropping || hasMore('failed', phases, rollout))) return [{ result: 'remark', text }];
+  const ofPhases = (['gap', 'stop'] as const).map((kind) => lostIn(phasesOf(rollout, kind)) > 0 && flaws[kind]);
+  return [{ result: 'fail', text, cause: [...ofPhases, flaws.start].filter(Boolean).join('; ') || undefined }];
 }

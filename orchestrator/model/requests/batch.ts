@@ -60,6 +60,11 @@ export function isAboutData(kind: Kind, { status = '' }: Tags): boolean {
   return (kind === 'grpc' ? /^(3|5|6|9|10|11)$/ : /^4(04|09|10|22)$/).test(status);
 }
 
+/** Whether a failed request reached no server that could take it: it got no answer, 502, 503 or 504, or gRPC's UNAVAILABLE. */
+export function isDropped(kind: Kind, { status = '' }: Tags): boolean {
+  return (kind === 'grpc' ? /^14$/ : /^(0|50[234])$/).test(status);
+}
+
 /** Whether the tags are those of setup() or teardown(). A group that the script itself names "setup" has a scenario. */
 export function isOutsideLoad({ [ADDRESS_TAG]: address, group = '', scenario }: Tags): boolean {
   return address === OUTSIDE_LOAD || (scenario === undefined && /^::(setup|teardown)(::|$)/.test(group));

@@ -8,6 +8,7 @@ import type { Section } from '../../print/document.ts';
 import { loadStart } from '../input.ts';
 
 const COLUMNS = ['Phase', 'From', 'Requests', 'Failed', 'Stalled'];
+const TITLES = { restart: 'Rolling restart', rollout: 'Rollout', evict: 'Eviction' };
 
 export function rolloutSections(record: RunRecord): Section[] {
   return record.faults.flatMap(({ name, rollout }) => {
@@ -22,7 +23,8 @@ export function rolloutSections(record: RunRecord): Section[] {
         grouped(stalled) + (stalled > 0 ? `, up to ${formatDuration(longestMs)}` : ''),
       ];
     });
-    const title = rollout.from === undefined ? 'Rolling restart' : `Deployment from ${rollout.from}`;
+    const title =
+      rollout.from === undefined ? TITLES[rollout.supervised?.way ?? 'restart'] : `Deployment from ${rollout.from}`;
     return {
       id: `phases-${name}`,
       title,

@@ -10,7 +10,7 @@ import { memberLabels, serviceOf } from '../../model/members.ts';
 import type { Reason } from '../../model/reasons.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { failureOf } from '../../model/rollout.ts';
-import { asSentence, loadStart } from '../input.ts';
+import { asSentence, loadStart, withCapital } from '../input.ts';
 import { exitOf, type Problem, rolloutReason } from './problems.ts';
 
 /** A sentence that quotes a log line has at least this many of its letters. */
@@ -37,6 +37,8 @@ export function causeOf(problem: Problem, record: RunRecord): Cause {
   const logged = clue === undefined || quotes(changed.join(), clue.text) ? [] : [clueSentence(clue, record)];
   const rollout = rolloutReason(problem) && problem.fault?.rollout;
   if (rollout !== undefined) {
+    const { cause } = failureOf(rollout)!;
+    if (cause !== undefined) return { sentences: [asSentence(withCapital(cause))], difference: undefined };
     // A deployment that has stopped says why, a lock is in no log, and all that has changed follows from the errors.
     const isInLog = rollout.stopped?.result !== 'fail' && failureOf(rollout)?.waitedIn === undefined;
     return { sentences: isInLog && clue ? [clueSentence(clue, record)] : [], difference: undefined };
@@ -67,7 +69,8 @@ function differenceOf(problem: Problem, record: RunRecord): Difference | undefin
   );
 }
 
-function exitSentence({ name, cause, at }: ExitRecord, record: RunRecord): string {
+function exitSentence({ name, cause, diagnosis, at }: ExitRecord, record: RunRecord): string {
+  if (diagnosis !== undefined) return asSentence(withCapital(diagnosis));
   const when = formatOffset(at - loadStart(record));
   return cause === undefined
     ? `${name} ended at ${when}, and its log shows no cause.`

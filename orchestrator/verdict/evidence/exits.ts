@@ -25,7 +25,8 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
     const who = labels[members.findIndex(({ name }) => name === (exit.member ?? exit.name))] ?? exit.name;
     const what = `${who} ${exit.how} ${whenText(exit, record)}${sequelText(exit)}`;
     if (exit.isAllowed) return { ...shown(`${what}; \`may_exit\` allows that`), ...about };
-    const cause = exit.cause === undefined ? 'its log shows no cause' : `its log says: ${exit.cause}`;
+    const cause =
+      exit.diagnosis ?? (exit.cause === undefined ? 'its log shows no cause' : `its log says: ${exit.cause}`);
     const sequel = sequelOfRestarts(exit, record);
     if (sequel === 'runs')
       return { ...shown(`${what}${isSerious(exit.cause ?? '') ? `; ${cause}` : ''}`), ...about, isRemark: true };
