@@ -205,3 +205,15 @@ test('the findings of Kubernetes have its causes, and a rollout and an eviction 
     { id: 'api-evict/blocked-drain', text: 'No drain.', cause: 'The budget.' },
   ]);
 });
+
+test('a monitor that scrapes nothing is one finding for all rows', () => {
+  const deadMonitors = [{ kind: 'ServiceMonitor', name: 'api', cause: 'it selects app=backend' }];
+  const results = (['kill', 'pause'] as const).map((fault) => {
+    const findings = [{ kind: 'monitor', result: 'inconclusive', text: 'scrapes nothing' }];
+    const { row, run } = judgedRow(PAGES, { row: { fault }, result: 'inconclusive', findings });
+    return { row, run: { record: { ...run.record, deadMonitors } } };
+  });
+  expect(findingsOf(results, new Map())).toMatchObject([
+    { ids: ['api/dead-monitor'], result: 'inconclusive', cause: 'it selects app=backend' },
+  ]);
+});

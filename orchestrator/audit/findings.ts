@@ -7,6 +7,7 @@ import type { Finding } from '../model/findings.ts';
 import { type Reason, reasonsOf } from '../model/reasons.ts';
 import type { RunRecord } from '../model/record.ts';
 import { countsOf, failureOf, harmsOf, type Phase, type Rollout } from '../model/rollout.ts';
+import type { DeadMonitor } from '../model/scrape_targets.ts';
 import type { UntrustedMetric } from '../model/verdict.ts';
 import { plainText } from '../print/document.ts';
 import { answerOf, dashboardLines, readingText } from '../report/index.ts';
@@ -124,6 +125,7 @@ function sightingsOf(row: AuditRow, record: RunRecord | undefined): Sighting[] {
     ...said.filter((text) => row.runOnKeptStack !== undefined && text.includes(row.runOnKeptStack)),
   ];
   return [
+    ...(record.deadMonitors ?? []).map(deadMonitor),
     ...dead.map(deadAlert),
     ...untrusted.map(wrongMetric),
     ...(own.length === 0 ? [] : own[0]!.result === 'fail' ? failures(row, record, own) : [unjudged(row, said)]),
@@ -156,6 +158,18 @@ function deadAlert({ criterion, result }: Reason): Sighting {
   const { alert, deadEnd } = criterion!;
   const text = `The alert ${alert} cannot fire${deadEnd!.when ? ` ${deadEnd!.when}` : ''}.`;
   return { harm: 'dead-alert', id: `${alert}/dead-alert`, result, key: `dead ${alert}`, text, cause: deadEnd!.cause };
+}
+
+function deadMonitor({ kind, name, cause }: DeadMonitor): Sighting {
+  const text = `The ${kind} ${name} scrapes nothing, so in your cluster no alert on its series can fire.`;
+  return {
+    harm: 'dead-alert',
+    id: `${name}/dead-monitor`,
+    result: 'inconclusive',
+    key: `${kind} ${name}`,
+    text,
+    cause,
+  };
 }
 
 /** The counters of one job fall together. */

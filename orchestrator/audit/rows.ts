@@ -138,7 +138,9 @@ export function hasFailedEarly({ verdict, scenario, faults, load }: RunRecord): 
 
 /** Returns why the run did not pass, but for alerts that cannot fire. Those are the same in every row. */
 export function ownReasons({ verdict }: RunRecord): Reason[] {
-  const own = reasonsOf(verdict!).filter(({ criterion }) => criterion?.deadEnd === undefined);
+  const own = reasonsOf(verdict!).filter(
+    ({ kind, criterion }) => kind !== 'monitor' && criterion?.deadEnd === undefined,
+  );
   return own.filter(({ result }) => result === own[0]!.result);
 }
 

@@ -5,6 +5,7 @@ import { join, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/index.ts';
+import { clusterAlertNotes, monitoringProblems } from '../inputs/kubernetes/monitors/problems.ts';
 import { limitsOfSystem, scenarioLoader } from '../inputs/project.ts';
 import { HomeRules } from '../inputs/rules/home_rules.ts';
 import { type ScenarioCheck, scenarioFinder } from '../inputs/rules/links.ts';
@@ -72,8 +73,12 @@ export async function checkCommand(called: Context, named: readonly string[], gi
     words.length === 0
       ? manifests.flatMap((manifest) => missingDefaultScenario(context, manifest, checkScenarioName))
       : [];
+  const ofCharts = await Promise.all(manifests.map((manifest) => monitoringProblems(manifest, context.systems.home)));
   const found = new Map(
-    [...manifestProblems, ...ruleProblems, ...scenarioProblems].map((problem) => [formatProblem(problem), problem]),
+    [...manifestProblems, ...ruleProblems, ...ofCharts.flat(), ...scenarioProblems].map((problem) => [
+      formatProblem(problem),
+      problem,
+    ]),
   );
   const problems = [...found.values()];
   const errors = problems.filter((problem) => problem.severity === 'error').length;
@@ -146,10 +151,12 @@ async function listLimits(
   const scriptsOf = ({ name }: SystemManifest) => [
     ...new Set(scripts.flatMap(({ system, file }) => (system === name ? file : []))),
   ];
-  const limits = manifests.map(async (manifest) =>
-    limitsOfSystem(manifest, scriptsOf(manifest), await rules.of(manifest), await rules.alerts(manifest)).map(
-      (limit) => `${manifest.name}: ${limit}`,
-    ),
-  );
+  const limits = manifests.map(async (manifest) => {
+    const own = await rules.of(manifest);
+    return [
+      ...limitsOfSystem(manifest, scriptsOf(manifest), own, await rules.alerts(manifest)),
+      ...(manifest.kubernetes ? clusterAlertNotes(own) : []),
+    ].map((limit) => `${manifest.name}: ${limit}`);
+  });
   return (await Promise.all(limits)).flat();
 }

@@ -28,5 +28,6 @@ export function nodeRecords(
     log: node.logFile === undefined ? undefined : relative(runDirectory, node.logFile),
     scraped: hasPage(node) ? before[node.index]?.scraped : false,
     target: before[node.index]?.target,
+    lastingLabels: before[node.index]?.lastingLabels,
   }));
 }

@@ -8,7 +8,7 @@ import type { Front } from './front.ts';
 import type { ExitDetails, NodeState } from './member.ts';
 import type { Moves, Network } from './network.ts';
 import type { ClusterNode } from './node.ts';
-import type { ScrapedContainers, TargetGroup } from './scraping.ts';
+import type { ScrapedContainers, ScrapedPods, TargetGroup } from './scraping.ts';
 import type { ClusterWatch } from './watch/cluster_watch.ts';
 import type { Workloads } from './workloads.ts';
 
@@ -74,6 +74,8 @@ export interface Cluster {
   readonly scrapeTargets?: readonly TargetGroup[];
   /** Present if Prometheus scrapes as a team's `prometheus.yml` says. It takes the place of `scrapeTargets`. */
   readonly scrapedContainers?: ScrapedContainers;
+  /** Present if the members are the pods of a team's chart. */
+  readonly scrapedPods?: ScrapedPods;
   /** Present if the members run images. */
   ingredients?(): Promise<Ingredients[]>;
   /** Stops everything that was started for this cluster. */

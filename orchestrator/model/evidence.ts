@@ -20,6 +20,7 @@ export const EVIDENCE_KINDS: Readonly<Partial<Record<FindingKind, EvidenceKind>>
   breakdown: 'faults',
   recovery: 'faults',
   coverage: 'judged',
+  monitor: 'judged',
   run: 'judged',
   objective: 'judged',
   change: 'changes',

@@ -16,6 +16,7 @@ export type FindingKind =
   | 'load'
   | 'fault'
   | 'coverage'
+  | 'monitor'
   | 'change';
 
 /** A cause outside the system, which makes a finding inconclusive. */

@@ -54,3 +54,12 @@ export function selects({ matchLabels, matchExpressions }: LabelSelector, labels
 export function isReady({ status }: Pod): boolean {
   return status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True') === true;
 }
+
+const SCALES: Readonly<Record<string, number>> = { n: -3, u: -2, m: -1, k: 1, K: 1, M: 2, G: 3, T: 4, P: 5, E: 6 };
+
+/** Reads a quantity such as `250m` or `1.5Gi`. */
+export function quantityOf(quantity: string | number): number {
+  const [, number = quantity, prefix = '', binary] = /^(.*\d)([a-zA-Z])(i?)$/.exec(String(quantity)) ?? [];
+  const power = SCALES[prefix] ?? 0;
+  return binary ? Number(number) * 1024 ** power : Number(power === 0 ? number : `${number}e${3 * power}`);
+}

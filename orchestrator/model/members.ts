@@ -16,8 +16,10 @@ export interface NodeRecord {
   readonly isOutside?: true;
   /** False if Prometheus did not scrape the node; otherwise absent. */
   readonly scraped?: false;
-  /** The labels of the node's target in the team's `prometheus.yml`. Its series then have no label `node`. */
+  /** The labels of the node's target in the team's `prometheus.yml` or chart. Its series then have no label `node`. */
   readonly target?: Readonly<Record<string, string>>;
+  /** For a pod: those labels of `target` that the pods which replace it have, too. */
+  readonly lastingLabels?: Readonly<Record<string, string>>;
 }
 
 export interface MemberRecord {

@@ -21,7 +21,7 @@ import type { CapacityRecord, PeakRecord } from './peak.ts';
 import type { AgentScrape, PushLoss, PushRecord, StoreRecord } from './pushes.ts';
 import type { RoutesRecord } from './routes.ts';
 import { describeParameters, type FaultPlan, type Scenario } from './scenario.ts';
-import type { MissedScrapes, UnscrapedTarget } from './scrape_targets.ts';
+import type { DeadMonitor, MissedScrapes, UnscrapedTarget } from './scrape_targets.ts';
 import type { ShardMap } from './shards.ts';
 import type { Incident } from './timeline/incident.ts';
 import type { NodeVersion } from './upgrades.ts';
@@ -170,8 +170,10 @@ export interface RunRecord {
   readonly backendFacts?: readonly (readonly [label: string, text: string])[];
   /** The nodes' scrape interval; absent if nodes are not scraped, and in older records. */
   readonly scrapeIntervalMs?: number;
-  /** Absent if the manifest names no `prometheus.yml`, and in older records. */
+  /** Absent if the manifest names neither a `prometheus.yml` nor a chart, and in older records. */
   readonly teamIntervals?: TeamIntervals;
+  /** Present, and mostly empty, if the manifest names a chart. */
+  readonly deadMonitors?: readonly DeadMonitor[];
   /** The major version of the Prometheus that reads that file; absent if its image does not tell it. */
   readonly teamPrometheusVersion?: number;
   /** The targets of that file that the run left out, or that never answered; absent if there are none. */

@@ -19,6 +19,14 @@ export interface UnscrapedTarget {
   readonly reason: string;
 }
 
+/** A ServiceMonitor or PodMonitor that scrapes nothing in the team's cluster. */
+export interface DeadMonitor {
+  readonly kind: string;
+  readonly name: string;
+  /** What is wrong, and the nearest fix. */
+  readonly cause: string;
+}
+
 /** Returns the matchers for the series of a node: `node="0"`, or the labels of its target in the team's file. */
 export function nodeMatchers(node: {
   readonly index: number;

@@ -14,6 +14,7 @@ import { newRecord } from '../context/journal.ts';
 import type { RunOptions, StageInput } from '../context/options.ts';
 import { claimRun } from '../context/retention.ts';
 import type { RunContext } from '../context/run_context.ts';
+import { deadMonitors } from '../inputs/kubernetes/monitors/problems.ts';
 import { programsOf } from '../inputs/manifest/programs.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import { limitsOfSystem, rulesOf } from '../inputs/project.ts';
@@ -154,6 +155,10 @@ async function reportLimits({ options, journal }: RunContext): Promise<void> {
   const limits = limitsOfSystem(loaded.manifest, [script], await rulesOf(root, loaded));
   if (limits.length > 0) journal.update({ limits });
   for (const text of limits) emit({ type: 'limit', text });
+  const dead = await deadMonitors(loaded.manifest, loaded.home);
+  if (dead !== undefined) journal.update({ deadMonitors: dead });
+  for (const { kind, name, cause } of dead ?? [])
+    emit({ type: 'warning', message: `the ${kind} ${name} scrapes nothing, so the run cannot pass: ${cause}` });
 }
 
 export function judgingTools({ routes }: Pick<RunOptions, 'routes'>): ToolName[] {

@@ -15,7 +15,7 @@ import { removeResumeState, writeResumeState } from '../context/resume_state.ts'
 import type { RunContext } from '../context/run_context.ts';
 import { isProbed } from '../inputs/manifest/connected.ts';
 import { ruleFilesOfRun } from '../inputs/manifest/systems.ts';
-import { type RuleSource, readRuleFile } from '../inputs/rules/file.ts';
+import type { RuleSource } from '../inputs/rules/file.ts';
 import { seriesRules } from '../inputs/rules/series_rules.ts';
 import { noteAsked } from '../load/asked/note_asked.ts';
 import { measureReceived } from '../load/received.ts';
@@ -47,6 +47,7 @@ import { MemberSampler } from './members/sampler.ts';
 import { createRunMetrics, type RunMetrics } from './metrics.ts';
 import { MetricsServer } from './metrics_server.ts';
 import { findChanges, readOwnRules } from './prometheus/changes.ts';
+import { ChartScrapes } from './prometheus/chart_scrapes.ts';
 import { drainCopy, endCopy } from './prometheus/copy_end.ts';
 import { writePrometheusFiles, writeTargets } from './prometheus/files.ts';
 import { configureReceivers, keepOwnSeriesPlain, receiverFeatures, teamSettings } from './prometheus/receivers.ts';
@@ -55,7 +56,8 @@ import { rewriterOf } from './prometheus/run_rules.ts';
 import { delayRules, targetsOfRun, unboundedSeries, untilScraped } from './prometheus/scrape.ts';
 import { removeScrapeCredentials, scrapeWithCredentials } from './prometheus/scrape_credentials.ts';
 import { Scraping } from './prometheus/scraping.ts';
-import { TeamScrapes } from './prometheus/team_scrapes.ts';
+import { teamScrapesOf } from './prometheus/team_choice.ts';
+import type { TeamScrapes } from './prometheus/team_scrapes.ts';
 import { explainRefusal, noTargetAnswers, targetChanges, untilTeamScraped, withDead } from './prometheus/team_start.ts';
 import { Pushes } from './pushes.ts';
 import { scrapeBeforeLoad, withTypes } from './scrapes_before_load.ts';
@@ -79,6 +81,7 @@ export async function runLive(context: RunContext, driver: ClusterDriver): Promi
 class LiveRun {
   /** Set once the members are ready. */
   experiment!: Experiment;
+  readonly #context: RunContext;
   readonly #options: RunOptions;
   readonly #journal: Journal;
   readonly #tools: Tools;
@@ -97,8 +100,8 @@ class LiveRun {
   #prometheus: Prometheus | undefined;
   /** The system's rule files as they were before the load. A checkout may change or remove them during a run. */
   #ownRules: readonly RuleSource[] = [];
-  /** Set if the manifest names a `prometheus.yml`. */
-  #team: TeamScrapes | undefined;
+  /** Set if the manifest names a `prometheus.yml` or a chart. */
+  #team: TeamScrapes | ChartScrapes | undefined;
   /** The number of nodes that answered the first scrapes of that file. NaN keeps TargetMissing from being judged. */
   #teamNodes = Number.NaN;
   #measuringHealthy: Promise<void> | undefined;
@@ -108,6 +111,7 @@ class LiveRun {
   constructor(context: RunContext) {
     const { options, journal, registry, tools } = context;
     const { scenario } = options.loaded;
+    this.#context = context;
     this.#options = options;
     this.#journal = journal;
     this.#tools = tools;
@@ -130,7 +134,7 @@ class LiveRun {
       version: journal.record.gamedayVersion,
       scenario,
       nodes: options.loaded.manifest.metrics === undefined ? undefined : processesOf(scenario),
-      outside: () => (this.#hasNoPages ? Number.NaN : this.#countAbsent()),
+      outside: () => (this.#hasNoPages ? Number.NaN : this.#countAbsent() + (this.#team?.undiscoveredNodes ?? 0)),
       scrapedNodes:
         options.loaded.manifest.compose?.prometheus === undefined
           ? undefined
@@ -244,7 +248,8 @@ class LiveRun {
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     const files = ruleFilesOfRun(root, home, manifest.files.rules, scenario);
     const { cluster } = this.experiment;
-    this.#planTeamScrapes();
+    this.#team = await teamScrapesOf(cluster, this.#ownRules, this.#context);
+    this.#journal.update(this.#team?.facts(this.#journal.record.nodes) ?? {});
     const addProxy = await this.#scraping.start(cluster, this.#team);
     const { store, promqlFeatures = [] } = this.#journal.record;
     const features = [...receiverFeatures(cluster.scrapedContainers?.layout), ...promqlFeatures];
@@ -288,18 +293,7 @@ class LiveRun {
     await this.#awaitScrapes();
   }
 
-  #planTeamScrapes(): void {
-    const { scrapedContainers } = this.experiment.cluster;
-    if (scrapedContainers === undefined) return;
-    const sources = [...this.#ownRules, ...seriesRules(this.#options.loaded.manifest)];
-    const rules = sources.flatMap((source) => readRuleFile(source).groups.flatMap((group) => group.rules));
-    this.#team = new TeamScrapes(scrapedContainers, rules, (span) =>
-      this.#journal.update({ undiscovered: [...(this.#journal.record.undiscovered ?? []), span] }),
-    );
-    this.#journal.update(this.#team.facts(this.#journal.record.nodes));
-  }
-
-  async #awaitTeamScrapes(team: TeamScrapes): Promise<void> {
+  async #awaitTeamScrapes(team: TeamScrapes | ChartScrapes): Promise<void> {
     const { loaded, signal, emit } = this.#options;
     const times = scrapeTimes(loaded.manifest.metrics);
     const listed = team.listed.length;
@@ -336,7 +330,11 @@ class LiveRun {
     this.#ownRules = await readOwnRules(home, manifest.files.rules);
     for (const fault of this.#journal.record.faults) this.#metrics.fault(fault);
     this.#writeTargets();
-    this.#scraping.follow(this.#prometheus!.url, this.experiment.cluster, undefined);
+    // No run with a team's `prometheus.yml` is resumed.
+    const team = await teamScrapesOf(this.experiment.cluster, this.#ownRules, this.#context);
+    if (team instanceof ChartScrapes) team.follow();
+    this.#team = team;
+    this.#scraping.follow(this.#prometheus!.url, this.experiment.cluster, team);
   }
 
   /** Starts what receives the nodes' telemetry. */

@@ -16,7 +16,7 @@ import { damageFindings, exitFindings } from './evidence/exits.ts';
 import { faultFindings, unhealedFindings } from './evidence/faults.ts';
 import { incidentFindings } from './evidence/incidents.ts';
 import { type EvidenceInput, missing, type RawFinding } from './evidence/inputs.ts';
-import { judgedFindings, runFindings } from './evidence/judged.ts';
+import { judgedFindings, monitorFindings, runFindings } from './evidence/judged.ts';
 import { scriptFindings, thresholdFindings } from './evidence/k6.ts';
 import { loadFindings } from './evidence/load.ts';
 import { blockedCauses, excused, excusedCriterion } from './excuses.ts';
@@ -32,6 +32,7 @@ type Producer = readonly [kind: FindingKind, produce: (input: EvidenceInput) => 
 
 const PRODUCERS: readonly Producer[] = [
   ['run', runFindings],
+  ['monitor', monitorFindings],
   ['alert', alertFindings],
   ['threshold', thresholdFindings],
   ['script', scriptFindings],

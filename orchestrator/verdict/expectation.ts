@@ -1,7 +1,8 @@
 /** Says, while a run is under way, whether its scenario lets an alert fire. It asks the judge's own `Scope`. Pure. */
 
+import { clusterNeed, KUBE_STATE } from '../inputs/kubernetes/monitors/cluster_series.ts';
 import { whyUnjudged } from '../inputs/rules/catalogue.ts';
-import { judgedSpan, type RuleSet } from '../inputs/rules/rule_set.ts';
+import { judgedSpan, type RuleSet, rawSelectors } from '../inputs/rules/rule_set.ts';
 import { fitsInto } from '../inputs/rules/stretch/traits.ts';
 import type { Expectation } from '../model/firing.ts';
 import { isAutomatic, isOwnRule } from '../model/other_alerts.ts';
@@ -57,6 +58,8 @@ function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sa
   if (scope.judged([run.window]).length === 0) return { kind: 'not judged', because: 'the run was paused' };
   if (isStretchedLater(criterion, record, rules))
     return { kind: 'not judged', because: 'the run is too short for its rule, so `stretch: auto` decides at the end' };
+  if (mayLackCluster(alert, record, rules))
+    return { kind: 'not judged', because: 'it reads series of the cluster that the run may lack' };
   const lost = losingFault(criterion, stays, faults, labels);
   if (lost === undefined && scope.forbidden().length > 0) {
     const when = during === undefined ? outside && ` outside ${outside}` : ` during ${during}`;
@@ -71,6 +74,13 @@ function byCriterion(criterion: Criterion, record: RunRecord, rules: RuleSet, sa
     return { kind: 'expected', because: `it must fire ${during === undefined ? 'in this run' : `during ${during}`}` };
   const excuse = lost ?? scope.excusingFaults.findLast((fault) => scope.shadow(fault).to > at);
   return { kind: 'allowed', because: `it may fire ${excuse ? `during ${excuse.name}` : `outside ${during}`}` };
+}
+
+/** Only the end of the run shows whether the kubelet's series have arrived. */
+function mayLackCluster(alert: string, { deadMonitors, kubernetes }: RunRecord, rules: RuleSet): boolean {
+  const selectors = (deadMonitors && rules.alerts.get(alert)?.flatMap((rule) => rawSelectors(rule, rules))) ?? [];
+  const needs = selectors.flatMap((selector) => clusterNeed(selector) ?? []);
+  return needs.some(({ program, isOnKubernetes }) => !(kubernetes && isOnKubernetes && program === KUBE_STATE));
 }
 
 /** Whether the run is too short for a rule with `stretch: auto`, so that it may fire on a range that is not full. */

@@ -20,7 +20,7 @@ export const INTERVALS_MAX = 3;
 /** The job name of the orchestrator's own metrics: phases, faults, objectives. */
 const OWN_JOB = 'gameday';
 
-type ScrapedNode = Pick<NodeRecord, 'index' | 'url' | 'target'> & {
+type ScrapedNode = Pick<NodeRecord, 'index' | 'url' | 'target' | 'lastingLabels'> & {
   /** The times in which it was no member, and so no target. */
   readonly absences?: readonly Span[];
   /** The times in which a fault stopped it. */
@@ -38,9 +38,11 @@ export async function scrapeGaps(
   intervalMs: { readonly nodes: number; readonly orchestrator: number },
 ): Promise<ScrapeGap[]> {
   const from = window.from - INTERVALS_MAX * Math.max(intervalMs.nodes, intervalMs.orchestrator);
-  const targets = nodes.map(({ index, url, target, absences = [], stops = [] }) => ({
+  const targets = nodes.map(({ index, url, target, lastingLabels, absences = [], stops = [] }) => ({
     absences,
-    isStopping: (time: number) => stops.some(({ from, to }) => time >= from - intervalMs.nodes && time <= to),
+    // Kubernetes may replace a pod at any time, and TargetMissing reports one that it does not.
+    isStopping: (time: number) =>
+      lastingLabels !== undefined || stops.some(({ from, to }) => time >= from - intervalMs.nodes && time <= to),
     target: target?.instance ?? instanceOf(url),
     /** Whether its last scrape failed, or a fault was stopping it. The team's discovery may then drop it, which is no gap. */
     mayVanish: false,

@@ -53,7 +53,7 @@ export interface Scrape extends ReplicaPort {
   /** The position of the node whose target this is; absent for all other targets. */
   readonly node?: number | undefined;
   /** Absent for a node that is scraped as the manifest's `metrics` says. */
-  readonly target?: TeamTarget;
+  readonly target?: TeamTarget | undefined;
 }
 
 export interface ScrapePlan {
@@ -131,7 +131,7 @@ function targetsOfJob(job: Fields, around: Surroundings): (TeamTarget | Unscrape
 }
 
 /** Returns the labels that Prometheus gives to each target of the job before relabelling. */
-function labelsOfJob(job: Fields): Labels {
+export function labelsOfJob(job: Fields): Labels {
   const query = Object.entries(isFields(job.params) ? job.params : {});
   return {
     job: String(job.job_name),

@@ -46,3 +46,17 @@ test("with a team's prometheus.yml, no rule of the team sees a target of Gameday
     'sum(up{job="gameday", node!=""} or up{job="db", instance="db:1"})',
   );
 });
+
+test('TargetMissing counts the pods that replace those of the start', () => {
+  const nodes = ['a', 'b'].map((pod, index) => ({
+    index,
+    url: '',
+    ports: {},
+    target: { job: 'api', pod },
+    lastingLabels: { job: 'api' },
+  }));
+  const rewrite = rewriterOf({ nodes, teamIntervals: { evaluationMs: 1, scrapeMs: 1, byJob: {} } });
+  expect(rewrite({ expr: 'sum(up{node!=""})', labels: { system: 'gameday' } }).expr).toBe(
+    'sum(up{job="gameday", node!=""} or up{job="api"})',
+  );
+});

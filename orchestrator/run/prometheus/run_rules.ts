@@ -1,7 +1,7 @@
 /**
  * A run's Prometheus differs from a user's own in two ways: each node's series have the label `node`, and the
  * orchestrator is a target. Rules that either difference would affect are rewritten, so that they keep their meaning in
- * a run. With a team's `prometheus.yml` there is no label `node`.
+ * a run. With a team's `prometheus.yml` or chart there is no label `node`.
  */
 import type { SyntaxNode } from '@lezer/common';
 import {
@@ -34,10 +34,13 @@ interface RuleParts {
 /** Returns the function that rewrites the rules for this run. */
 export function rewriterOf({ teamIntervals, nodes }: Pick<RunRecord, 'teamIntervals' | 'nodes'>): typeof ruleOfRun {
   if (teamIntervals === undefined) return ruleOfRun;
-  const targets = nodes.filter(({ target }) => target !== undefined).map(nodeMatchers);
+  const targets = nodes.filter(({ target, lastingLabels }) => target && !lastingLabels).map(nodeMatchers);
+  const ofPods = nodes.flatMap(({ index, lastingLabels: target }) => (target ? nodeMatchers({ index, target }) : []));
   // Gameday has a target of its own for each replica that shares one with others.
   const alone = targets.filter((each) => targets.indexOf(each) === targets.lastIndexOf(each));
-  const upOfNodes = ['job="gameday", node!=""', ...alone].map((matchers) => `up{${matchers}}`).join(' or ');
+  const upOfNodes = ['job="gameday", node!=""', ...alone, ...new Set(ofPods)]
+    .map((matchers) => `up{${matchers}}`)
+    .join(' or ');
   return (rule) => {
     if (!isOwnRule({ labels: rule.labels ?? {} }))
       return { ...rule, expr: rule.expr.replace('up{node!=""}', () => upOfNodes) };

@@ -42,17 +42,18 @@ export function delayRules(configuration: Document, metrics: SystemMetrics | und
 }
 
 /**
- * Returns all targets that a run's Prometheus scrapes.
+ * Returns the targets of a run, apart from those of a team's `prometheus.yml` or chart.
  * @param ownPort the port of the orchestrator's metrics
  */
 export function targetsOfRun(
   ownPort: number,
-  { all, scrapeTargets, scrapedContainers }: Cluster,
+  { all, scrapeTargets, scrapedContainers, scrapedPods }: Cluster,
   manifest: SystemManifest,
   faults: readonly FaultRecord[] = [],
 ): TargetGroup[] {
   const own = { targets: [`127.0.0.1:${ownPort}`], labels: { job: 'gameday' } };
-  if (manifest.metrics === undefined || scrapedContainers !== undefined) return [own];
+  if (manifest.metrics === undefined || (scrapedContainers ?? scrapedPods ?? manifest.kubernetes) !== undefined)
+    return [own];
   return [
     own,
     ...(scrapeTargets ?? scrapedMembers(all, faults).flatMap((member) => memberTarget(member, manifest) ?? [])),

@@ -8,6 +8,8 @@ import { haltedMembers, memberAddresses, memberRoutes, scrapeThrough } from './m
 import { readMissedScrapes, type ScrapeProxy, startScrapeProxy, tellProxy } from './proxy/start.ts';
 import type { TeamScrapes } from './team_scrapes.ts';
 
+type Team = Pick<TeamScrapes, 'routes' | 'start' | 'addressesOf'>;
+
 const POLL_MS = 200;
 /** A rule tolerates three intervals between two samples. The rest is for scrapes that begin late. */
 const INTERVALS_APART_MAX = 3.5;
@@ -26,7 +28,7 @@ export class Scraping {
   }
 
   /** Starts the proxy if the run needs it. The returned function makes the last change to the jobs of the run's configuration. */
-  async start(cluster: Cluster, team: TeamScrapes | undefined): Promise<(configuration: Document) => void> {
+  async start(cluster: Cluster, team: Team | undefined): Promise<(configuration: Document) => void> {
     if (team === undefined && !this.#waits) return () => undefined;
     const { manifest, home } = this.#context.options.loaded;
     this.#proxy ??= await startScrapeProxy(
@@ -38,18 +40,21 @@ export class Scraping {
   }
 
   /** Keeps the proxy informed. */
-  follow(prometheusUrl: string, cluster: Cluster, team: TeamScrapes | undefined): void {
-    if (!this.#waits) return;
+  follow(prometheusUrl: string, cluster: Cluster, team: Team | undefined): void {
+    if (!this.#waits && cluster.scrapedPods === undefined) return;
     const { journal, options } = this.#context;
     let told: readonly string[] | undefined;
+    let toldRoutes = '';
     const backAt: Record<string, number> = {};
     const tell = () => {
       const positions = haltedMembers(cluster.all, journal.record.faults);
       const halted = team?.addressesOf(positions) ?? memberAddresses(cluster, options.loaded.manifest, positions);
-      if (told?.join() === halted.join()) return;
+      const routes = Object.fromEntries((cluster.scrapedPods && team?.routes()) ?? []);
+      if (told?.join() === halted.join() && toldRoutes === Object.keys(routes).join()) return;
       for (const address of told ?? []) if (!halted.includes(address)) backAt[address] = Date.now();
-      tellProxy(journal.directory.path, { prometheusUrl, halted, backAt });
+      tellProxy(journal.directory.path, { prometheusUrl, halted, backAt, routes });
       told = halted;
+      toldRoutes = Object.keys(routes).join();
     };
     tell();
     clearInterval(this.#timer);

@@ -22,27 +22,24 @@ import { analysisOf } from '../../inputs/rules/analysis.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
 import type { ScrapedContainers, TargetGroup } from '../../members/scraping.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
+import type { Labels } from '../../model/kubernetes.ts';
 import type { NodeRecord } from '../../model/members.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
 import { REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import type { Span } from '../../model/verdict.ts';
+import { withChartLabels } from './chart_labels.ts';
 import type { Routes } from './proxy/main.ts';
 import { proxiedAddress } from './proxy/start.ts';
 import { relabelTaken } from './taken_names.ts';
 import { isWaitedFor, type JobContext, jobOfRun, requestSettings } from './team_jobs.ts';
+import type { Expected } from './team_start.ts';
 
-/** A target that Prometheus is given. */
-export interface Listed {
+interface Listed extends Expected {
   readonly group: TargetGroup;
-  /** The labels of its series. */
-  readonly labels: TargetGroup['labels'];
   /** The file that lists it. */
   readonly file: string;
-  /** Absent for a target that Gameday has added. */
   readonly target?: TeamTarget | undefined;
-  /** The node, if no other target stands for it. */
-  readonly node?: number | undefined;
 }
 
 /** The setting of `prometheus/prometheus.yml` that a node keeps if the team's file lacks it. */
@@ -58,7 +55,7 @@ export class TeamScrapes {
   readonly #metrics: SystemMetrics | undefined;
   readonly #rules: readonly FileRule[];
   readonly #listed: Listed[] = [];
-  readonly #withdrawn = new Set<Listed>();
+  readonly #withdrawn = new Set<Expected>();
   readonly #stoppedAt = new Map<Listed, number>();
   /** When each target that had vanished was listed again. */
   readonly #returnedAt = new Map<Listed, number>();
@@ -71,15 +68,22 @@ export class TeamScrapes {
   /**
    * @param rules the system's own rules
    * @param onReturn is called when a target that had vanished is listed again
+   * @param inChart the labels that each member has in the team's cluster, by its position
    */
-  constructor(containers: ScrapedContainers, rules: readonly FileRule[], onReturn: (undiscovered: Span) => void) {
+  constructor(
+    containers: ScrapedContainers,
+    rules: readonly FileRule[],
+    onReturn: (undiscovered: Span) => void,
+    inChart: readonly Labels[] = [],
+  ) {
     const { project, started, scrapeSources, nodes } = containers.layout;
     this.#containers = containers;
     this.#hosts = new Hosts(project, started, containers.ipOf);
     this.#metrics = scrapeSources.metrics;
     this.#rules = rules;
     this.#onReturn = onReturn;
-    this.#plan = planScrapes(scrapeSources, this.#hosts, nodes);
+    const plan = planScrapes(scrapeSources, this.#hosts, nodes);
+    this.#plan = withChartLabels(plan, rules, (scrape) => inChart[containers.positionOf(scrape) ?? -1] ?? {});
   }
 
   get listed(): readonly Listed[] {
@@ -146,7 +150,7 @@ export class TeamScrapes {
   }
 
   /** Takes a target that Gameday has added off the list. */
-  withdraw(listed: Listed): void {
+  withdraw(listed: Expected): void {
     this.#withdrawn.add(listed);
     this.#discover();
   }

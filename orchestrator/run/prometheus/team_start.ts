@@ -9,13 +9,22 @@ import { nodeMatchers } from '../../model/scrape_targets.ts';
 import type { ScrapeTimes } from '../../model/scrape_times.ts';
 import type { PromApi, ScrapeTarget } from '../../programs/prometheus/api.ts';
 import { DEFINITE_SCRAPES, explainFailure, hasInvalidResponse, SCRAPED_TIMEOUT_MS } from './scrape.ts';
-import type { Listed, TeamScrapes } from './team_scrapes.ts';
 
 const POLL_MS = 100;
 
+/** A target that Prometheus is given. */
+export interface Expected {
+  /** The labels of its series. */
+  readonly labels: Readonly<Record<string, string>>;
+  /** Where the team lists it. Absent for a target that Gameday has added. */
+  readonly target?: object | undefined;
+  /** The node, if no other target stands for it. */
+  readonly node?: number | undefined;
+}
+
 export interface FirstScrapes {
   readonly api: Pick<PromApi, 'targets'>;
-  readonly team: Pick<TeamScrapes, 'listed' | 'withdraw'>;
+  readonly team: { readonly listed: readonly Expected[]; withdraw(added: Expected): void };
   readonly times: ScrapeTimes;
   readonly signal: AbortSignal;
 }
@@ -24,12 +33,12 @@ export interface FirstScrapes {
  * A dead target of the file stays, as it does at home. A node that the file lacks need not serve metrics.
  * @returns the targets that do not answer, each with the reason
  */
-export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Listed, string>> {
+export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Expected, string>> {
   const { api, team, times, signal } = options;
   const definiteMs = DEFINITE_SCRAPES * times.intervalMs;
   const startedAt = performance.now();
   const { listed } = team;
-  let down: (readonly [Listed, ScrapeTarget | undefined])[];
+  let down: (readonly [Expected, ScrapeTarget | undefined])[];
   for (;;) {
     const active = await api.targets();
     down = listed.map((each) => [each, activeAs(each, active)] as const).filter(([, found]) => found?.health !== 'up');
@@ -50,7 +59,7 @@ export async function untilTeamScraped(options: FirstScrapes): Promise<Map<Liste
 }
 
 /** Returns the error for a run in which no target answers. */
-export function noTargetAnswers(dead: ReadonlyMap<Listed, string>): GamedayError {
+export function noTargetAnswers(dead: ReadonlyMap<Expected, string>): GamedayError {
   const lines = [...dead].map(([{ labels }, reason]) => `the job ${labels.job} (${labels.instance}): ${reason}`);
   const message = ['Prometheus gets metrics from none of the targets', ...lines].join('\n');
   return new GamedayError('TELEMETRY_MISSING', message);
@@ -65,7 +74,7 @@ export function explainRefusal(error: unknown): never {
   throw new GamedayError('USAGE', `the run's Prometheus rejects a job of your prometheus.yml (${text}): ${step}`);
 }
 
-function activeAs({ labels }: Listed, active: readonly ScrapeTarget[]): ScrapeTarget | undefined {
+function activeAs({ labels }: Expected, active: readonly ScrapeTarget[]): ScrapeTarget | undefined {
   return active.find((each) => Object.entries(labels).every(([name, value]) => each.labels[name] === value));
 }
 
@@ -76,7 +85,10 @@ function reasonOf(found: ScrapeTarget | undefined): string {
 }
 
 /** Returns the record's nodes and unscraped targets, with those that never answered. */
-export function withDead(record: RunRecord, dead: ReadonlyMap<Listed, string>): Pick<RunRecord, 'nodes' | 'unscraped'> {
+export function withDead(
+  record: RunRecord,
+  dead: ReadonlyMap<Expected, string>,
+): Pick<RunRecord, 'nodes' | 'unscraped'> {
   const found = [...dead]
     .filter(([{ labels }]) => labels.job !== 'gameday')
     .map(([{ labels }, reason]) => ({
@@ -93,7 +105,7 @@ export function withDead(record: RunRecord, dead: ReadonlyMap<Listed, string>): 
 }
 
 /** Says which targets of the file the run lacks, which replicas the file does not tell apart, and which nodes it lacks. */
-export function targetChanges({ unscraped = [], nodes, teamIntervals }: RunRecord): Change[] {
+export function targetChanges({ unscraped = [], nodes, teamIntervals, deadMonitors }: RunRecord): Change[] {
   const leftOut = [...Map.groupBy(unscraped, ({ job, reason }) => `${job} ${reason}`).values()].map((same) => {
     const { job, reason } = same[0]!;
     return `the job ${job} has no series of ${listText(same.map(({ address }) => address))}: ${reason}`;
@@ -106,7 +118,7 @@ export function targetChanges({ unscraped = [], nodes, teamIntervals }: RunRecor
     );
   const added = nodes
     .flatMap(({ target, scraped }) => (scraped === false || target === undefined ? [] : [target]))
-    .filter(({ job = '' }) => teamIntervals?.byJob[job] === undefined)
+    .filter(({ job = '' }) => deadMonitors === undefined && teamIntervals?.byJob[job] === undefined)
     .map(({ job, instance }) => `prometheus.yml does not list ${instance}, which was scraped as the job ${job}`);
   return [...leftOut, ...shared, ...added].map((text) => ({ text }));
 }

@@ -14,6 +14,7 @@ import { judgedExpression } from '../materialise.ts';
 import type { MetricFacts } from '../metrics/check.ts';
 import { isFrom, lossesAmong, Pushes, pushObjection, SDK_INTERVAL_MS } from '../pushes.ts';
 import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
+import { clusterReason } from './cluster.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
 import { readSources } from './lack.ts';
@@ -58,15 +59,18 @@ export async function findBlind(
     metrics: metrics && metricsFor(result, metrics, ifFaultsLasted),
   });
   const changes = new Map<CriterionResult, Change>();
+  const ofCluster = new Set<CriterionResult>();
   await mapConcurrently(asked, RULES_AT_ONCE, async (result) => {
-    const change = await byDeadEnd(result, rules, probe, around(result), run);
+    const lack = record.deadMonitors && (await byCluster(result, ownRules(result), rules, probe));
+    if (lack) ofCluster.add(result);
+    const change = lack ?? (await byDeadEnd(result, rules, probe, around(result), run));
     if (change !== undefined) changes.set(result, change);
   });
   // A run leaves nothing out of an existing system.
   if (asked.length === 0 || record.observed !== undefined) return changes;
   const judged = results.filter((each) => (changes.get(each)?.result ?? each.result) !== 'inconclusive');
   const had = { probe, sources: await readSources(api, record, rules), rules, idle, judged: judged.flatMap(ownRules) };
-  for (const result of asked) {
+  for (const result of asked.filter((each) => !ofCluster.has(each))) {
     const own = ownRules(result);
     const other = changes.has(result)
       ? undefined
@@ -128,6 +132,13 @@ async function byDeadEnd(result: CriterionResult, rules: RuleSet, probe: Probe, 
     if ('value' in found && found.value !== undefined) return withDeadEnd(result, rule, rules, found.value);
   }
   return undefined;
+}
+
+/** A chart's alert that needs the cluster counts only if the scenario names it. A waiver would also hold on Kubernetes. */
+async function byCluster(result: CriterionResult, own: readonly AlertingRule[], rules: RuleSet, probe: Probe) {
+  const found = await tolerated(() => clusterReason(result, own, rules, probe));
+  if (!('value' in found) || found.value === undefined) return undefined;
+  return { ...undecided(found.value), couldFire: false, excuse: 'left out', subjects: undefined } satisfies Change;
 }
 
 /** Explains pushes that the team's Prometheus never gets, or that were too few. */

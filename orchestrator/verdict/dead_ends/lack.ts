@@ -85,7 +85,8 @@ function whyNoTarget(selector: Selector, sources: Sources): Pick<Lack, 'detail' 
       detail: all.length === 0 ? 'and nothing was pushed' : detail,
       remedy: `scrape such a target, or correct the rule; ${IF_PUSHED}`,
     };
-  if (record.teamIntervals !== undefined) return { detail, remedy: 'scrape such a target in prometheus.yml' };
+  if (record.teamIntervals !== undefined)
+    return { detail, remedy: `scrape such a target in ${record.deadMonitors ? 'a monitor' : 'prometheus.yml'}` };
   const ofCompose = 'name your prometheus.yml in `compose.prometheus` or the job in `compose.jobs`';
   const otherwise = hasJob ? 'remove the label from the rule' : "name the job in the manifest's `metrics.job`";
   return { detail, remedy: record.backend === 'compose' ? ofCompose : otherwise };

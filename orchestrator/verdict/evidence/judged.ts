@@ -31,6 +31,14 @@ export function runFindings({ record }: EvidenceInput): RawFinding[] {
   return [...runReasons(record), lackOfCores(record) ?? []].flat().map(missing);
 }
 
+/** The run has scraped the pods all the same, so the alerts' results do not show this. */
+export function monitorFindings({ record }: EvidenceInput): RawFinding[] {
+  return (record.deadMonitors ?? []).map(({ kind, name, cause }) => ({
+    ...missing(`the ${kind} ${name} scrapes nothing, so in your cluster no alert on its series can fire: ${cause}`),
+    subject: name,
+  }));
+}
+
 export function judgedFindings(input: EvidenceInput): RawFinding[] {
   const { record, results, alerts } = input;
   // No rule was evaluated, and the reasons say why.

@@ -7,14 +7,7 @@ import { type AddressInfo, connect, type Socket } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { jsonOrUndefined } from '../../../../basics/or_undefined.ts';
 import { Exchange, type Failure, HEAD_BYTES_MAX, refuse, reset } from './exchange.ts';
-import { type News, Patience, type Surroundings } from './patience.ts';
-
-export interface Route {
-  /** Where the servers that have this name listen. */
-  readonly places: { readonly host: string; readonly port: number }[];
-  /** How long a page may take. Without it, a request ends with its scrape. */
-  readonly timeoutMs?: number | undefined;
-}
+import { type News, Patience, type Route, type Surroundings } from './patience.ts';
 
 /** By `host:port`, as Prometheus asks for it. */
 export type Routes = ReadonlyMap<string, Route>;
@@ -30,9 +23,13 @@ const around: Surroundings = {
   onMissed: (missed) => process.stdout.write(`${JSON.stringify(missed)}\n`),
 };
 
+function routeOf(address: string): Route | undefined {
+  return routes.get(address) ?? around.news()?.routes?.[address];
+}
+
 /** Connects to the server that answered last, or else to the next one that runs, as a client of Docker's DNS would. */
 async function reach(address: string, signal: AbortSignal): Promise<Socket> {
-  const places = routes.get(address.toLowerCase())?.places;
+  const places = routeOf(address.toLowerCase())?.places;
   if (places === undefined) throw Object.assign(new Error('Not A Target Of This Run'), { status: 403 });
   for (const place of [...places]) {
     const socket = connect({ ...place, signal });
@@ -51,7 +48,7 @@ async function forward(request: IncomingMessage): Promise<void> {
   const url = new URL(request.url!);
   const address = `${url.hostname}:${url.port || 80}`;
   const scrapeMs = 1000 * Number(request.headers[TIMEOUT_HEADER]);
-  const timeoutMs = scrapeMs > 0 ? routes.get(address)?.timeoutMs : undefined;
+  const timeoutMs = scrapeMs > 0 ? routeOf(address)?.timeoutMs : undefined;
   const head = headOf(request, timeoutMs);
   const send = async (signal: AbortSignal) => {
     const target = await reach(address, signal);

@@ -17,6 +17,13 @@ import { stamped } from './stamp.ts';
 const PREPARED_SHARE = 0.4;
 const SENT_SHARE = 0.75;
 
+export interface Route {
+  /** Where the servers that have this name listen. */
+  readonly places: { readonly host: string; readonly port: number }[];
+  /** How long a page may take. Without it, a request ends with its scrape. */
+  readonly timeoutMs?: number | undefined;
+}
+
 /** What the orchestrator tells the proxy while it runs. */
 export interface News {
   readonly prometheusUrl: string;
@@ -24,6 +31,8 @@ export interface News {
   readonly halted: readonly string[];
   /** For each address that was halted, when it was last back, in epoch milliseconds. */
   readonly backAt: Readonly<Record<string, number>>;
+  /** The routes to the present pods, whose addresses change during a run. */
+  readonly routes?: Readonly<Record<string, Route>>;
 }
 
 export interface Surroundings {
