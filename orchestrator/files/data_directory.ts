@@ -25,6 +25,8 @@ import { replaceFile } from './replace_file.ts';
 export const DATA_FOLDER = '.gameday';
 /** Has a small record of each run and gate. */
 export const HISTORY_FOLDER = 'history';
+/** Has the rules and dashboards of a chart, as it was last rendered. */
+export const CHART_FOLDER = 'chart';
 /** The page of the last `report --against` for a run whose folder is gone. */
 export const COMPARISON_FILE = 'comparison.html';
 const SERVICES = join(import.meta.dirname, '../../services');
@@ -37,7 +39,7 @@ export const JOB_FOLDERS = '*/????????T??????Z-*';
 /** The entries that the orchestrator's own commands create in the folder. */
 const ENTRIES = [
   ...['runs', 'up', 'homes', 'searches', 'gates', 'bench', 'watch', 'versions', 'scripts'],
-  ...['drills.json', HOMES_FILE, HISTORY_FOLDER, COMPARISON_FILE],
+  ...['drills.json', HOMES_FILE, HISTORY_FOLDER, CHART_FOLDER, COMPARISON_FILE],
 ];
 
 interface Place {

@@ -25,7 +25,7 @@ export function adoptedFiles(name: string, home: string, adoption: Adoption, all
   const { script, rules, isScriptNew } = adoption;
   const scenario = scenarioText({ system: name, home, script, isScriptNew, unfit: unfitAlerts(rules) });
   // A copy needs no permission, and it would also hold for a later run with --targets.
-  const writes = allowsWrites && isScriptNew && adoption.compose === undefined;
+  const writes = allowsWrites && isScriptNew && adoption.compose === undefined && !adoption.isChartAlone;
   return [
     { path: 'system.ts', text: manifestText(name, home, adoption, writes) },
     { path: `scenarios/${scenarioName(script)}.yaml`, text: scenario },
@@ -50,6 +50,7 @@ function manifestText(name: string, home: string, adoption: Adoption, allowsWrit
       file: typeof compose.file === 'string' ? path(compose.file) : compose.file.map(path),
       prometheus: compose.prometheus && path(compose.prometheus),
     },
+    kubernetes: adoption.chart?.field,
     elsewhere: targets && { targets },
     metrics: metrics && { path: metrics.path, job: metrics.job === name ? undefined : metrics.job },
     files: Object.values(files).some(Boolean) ? files : undefined,

@@ -20,11 +20,12 @@ import { EXIT } from '../model/exit_code.ts';
 import { formatProblem } from '../model/problems.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { shellWord } from '../model/shell_word.ts';
+import { type AdoptedChart, hasDashboardOf, hasRulesOf, isPartOf } from './chart.ts';
 import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
 import { chooseDashboards } from './dashboards.ts';
 import { calledEntries, localAddress, portOf, strayAddress } from './entry_choice.ts';
 import type { HomeOptions } from './home.ts';
-import { chooseEntry, filesWithApplication } from './load_target.ts';
+import { chooseEntry, filesWithApplication, NO_APPLICATION } from './load_target.ts';
 import { type Repository, readOrEmpty } from './repository.ts';
 import { assertAddressable, rankScripts, whyUnusable } from './script_choice.ts';
 
@@ -35,6 +36,11 @@ export interface AdoptionRequest extends Pick<HomeOptions, 'command' | 'targets'
   /** Messages give paths from here. */
   readonly workingDirectory: string;
   readonly compose?: readonly string[] | undefined;
+  readonly chart?: AdoptedChart | undefined;
+  /** Whether the nodes are the chart's pods. Otherwise the chart only adds its monitoring. */
+  readonly isChartAlone?: boolean;
+  /** What the summary says first. */
+  readonly notes?: readonly string[];
   readonly script?: string | undefined;
   readonly rules?: readonly string[] | undefined;
   /** The service that takes the load: `api` or `api:8080`. */
@@ -45,12 +51,13 @@ export interface AdoptionRequest extends Pick<HomeOptions, 'command' | 'targets'
   readonly metricsPath?: string | undefined;
 }
 
-export interface Adoption extends Pick<HomeOptions, 'command' | 'targets'> {
+export interface Adoption extends Pick<AdoptionRequest, 'command' | 'targets' | 'chart' | 'isChartAlone'> {
   readonly script: string;
   /** Whether the script does not exist yet, and `init` writes it. */
   readonly isScriptNew: boolean;
   readonly otherScripts: readonly string[];
   readonly ruleFiles: readonly string[];
+  /** Those of the files and of the chart. */
   readonly rules: readonly FileRule[];
   readonly dashboards: readonly string[];
   /** It is absent if the nodes are not scraped. */
@@ -73,21 +80,28 @@ const NEW_SCRIPT = 'k6/load.ts';
 
 /** @throws USAGE, RULES_INVALID */
 export async function adopt(request: AdoptionRequest, repository: Repository): Promise<Adoption> {
-  const { command, targets, service, home, workingDirectory } = request;
-  const files = (command ?? targets) === undefined ? await chooseComposeFiles(request, repository) : undefined;
+  const { command, targets, service, home, workingDirectory, chart, isChartAlone } = request;
+  const files =
+    (command ?? targets) === undefined && !isChartAlone ? await chooseComposeFiles(request, repository) : undefined;
   const project = files && (await readProject(files, service === undefined ? [] : [service]));
   const scripts = rankScripts(repository.scripts(), { project, targets }, home);
   const script = request.wantsScript ? undefined : (request.script ?? scripts[0]?.file);
   const loaded = project === undefined ? [] : mountedRules(project);
-  const ruleFiles = request.rules ?? (loaded.length > 0 ? loaded : repository.ruleFiles());
-  const rules = readTeamRules(ruleFiles);
+  const ruleFiles = request.rules ?? (loaded.length > 0 ? loaded : repository.ruleFiles()).filter(lackedBy(request));
+  const rules = [...readTeamRules(ruleFiles), ...(chart?.rules ?? [])];
+  const dashboards = chooseDashboards(repository, project).filter((file) => !chart || !hasDashboardOf(chart, file));
   const otherScripts = scripts.filter(({ file, isUsable }) => isUsable && file !== script).map(({ file }) => file);
-  const common = { script, otherScripts, ruleFiles, rules, dashboards: chooseDashboards(repository, project) };
+  const common = { script, otherScripts, ruleFiles, rules, dashboards, chart, isChartAlone };
   const nodes =
     files === undefined || project === undefined
       ? { command, targets, ...metricsOutside(request, repository, common), notes: [] }
       : await inCompose(files, project, common, request, repository);
-  const notes = [...nodes.notes, ...unusedRules(request, repository, ruleFiles)];
+  const notes = [
+    ...(request.notes ?? []),
+    ...nodes.notes,
+    ...(chart?.notes ?? []),
+    ...unusedRules(request, repository, ruleFiles),
+  ];
   if (script === undefined) return { ...common, ...nodes, notes, script: join(home, NEW_SCRIPT), isScriptNew: true };
   assertAddressable(script, { project, targets }, workingDirectory);
   const defect = request.script === undefined ? whyUnusable(script, home) : undefined;
@@ -129,12 +143,14 @@ function scrapeAt(url: string, repository: Repository) {
   return jobs.find(({ port }) => port === portOf(url));
 }
 
-function unusedRules(
-  { rules, workingDirectory }: AdoptionRequest,
-  repository: Repository,
-  used: readonly string[],
-): string[] {
-  const unused = rules === undefined ? repository.filesWithRules().filter((file) => !used.includes(file)) : [];
+function lackedBy({ chart, home }: AdoptionRequest): (ruleFile: string) => boolean {
+  return (file) => chart === undefined || !(isPartOf(chart, file, home) || hasRulesOf(chart, file));
+}
+
+function unusedRules(request: AdoptionRequest, repository: Repository, used: readonly string[]): string[] {
+  const { rules, workingDirectory } = request;
+  const found = rules === undefined ? repository.filesWithRules().filter(lackedBy(request)) : [];
+  const unused = found.filter((file) => !used.includes(file));
   const shown = listText(unused.map((file) => relative(workingDirectory, file)));
   return unused.length === 0
     ? []
@@ -152,6 +168,7 @@ async function chooseComposeFiles(request: AdoptionRequest, repository: Reposito
     throw new GamedayError(
       'USAGE',
       'found no Compose file: name one with `gameday init --compose FILE`, or running nodes with --targets URL,…',
+      { reason: NO_APPLICATION },
     );
   const word = (file: string) => shellWord(relative(workingDirectory, file));
   const script = request.script ?? rankScripts(repository.scripts(), {}, home)[0]?.file;

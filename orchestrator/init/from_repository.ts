@@ -2,11 +2,16 @@
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
+import { messageOf } from '../../basics/message_of.ts';
+import { entryOf } from '../inputs/kubernetes/entry.ts';
 import { isBelow } from '../inputs/system_files.ts';
-import { GamedayError } from '../model/error.ts';
+import { GamedayError, hasCode } from '../model/error.ts';
 import { adoptedFiles } from './adopted_files.ts';
-import { type Adoption, adopt } from './adoption.ts';
+import { type Adoption, type AdoptionRequest, adopt } from './adoption.ts';
+import { type AdoptedChart, adoptChart } from './chart.ts';
+import { chartCandidates } from './chart_search.ts';
 import { nearestName } from './home.ts';
+import { NO_APPLICATION } from './load_target.ts';
 import { checkedName, checkedNodeOptions, type Destination, type InitOptions, pathWord } from './options.ts';
 import { gitTopAbove, Repository } from './repository.ts';
 import { summarize } from './summary.ts';
@@ -18,19 +23,20 @@ type Search = { readonly repository: Repository; readonly isOptional?: true } | 
 
 /**
  * Chooses the repository around the files that the flags name. Otherwise it chooses the destination, if that has a Compose
- * file, or has any file and a flag says where the nodes come from.
+ * file or a chart, or has any file and a flag says where the nodes come from.
  */
 export function searchRepository(destination: Destination, flags: InitOptions): Search {
   const { word, directory } = destination;
-  const { compose = [], script, rules = [], service, command, targets, loadFrom, url } = flags;
-  const named = [...compose, ...(script === undefined ? [] : [script]), ...rules];
-  if (named.length > 0 || (service ?? loadFrom ?? url) !== undefined)
+  const { compose = [], script, rules = [], service, command, targets, loadFrom, url, chart, values, set } = flags;
+  const named = [...compose, ...(script === undefined ? [] : [script]), ...rules, ...(chart || [])];
+  if (named.length > 0 || (service ?? loadFrom ?? url ?? values ?? set) !== undefined)
     return { repository: new Repository(folderAround(destination.workingDirectory, named)) };
   if (!existsSync(directory)) return {};
   const repository = new Repository(directory);
   const isEmpty = readdirSync(directory).every((entry) => entry.startsWith('.'));
   if ((command ?? targets) !== undefined) return isEmpty ? {} : { repository, isOptional: true };
   if (repository.listedComposeFiles().length + repository.composeFiles().length > 0) return { repository };
+  if (chart !== false && chartCandidates(repository).length > 0) return { repository };
   const [found] = [...repository.scripts(), ...repository.ruleFiles()].map((file) => pathWord(destination, file));
   const init = word === '.' ? 'gameday init' : `gameday init ${pathWord(destination, directory)}`;
   const lack = found === undefined ? 'No Compose file was found' : `${found} was found, but no Compose file`;
@@ -56,7 +62,7 @@ export async function initFromRepository(
 ): Promise<CreatedHome> {
   const { workingDirectory, directory: home, takenNames: taken } = destination;
   const file = (flag: string) => (word: string) => existingFile(flag, word, workingDirectory);
-  const request = {
+  const wished = {
     ...checkedNodeOptions(flags, workingDirectory, home),
     home,
     workingDirectory,
@@ -66,7 +72,7 @@ export async function initFromRepository(
     service: flags.service,
     wantsScript: (flags.loadFrom ?? flags.url) !== undefined,
   };
-  const adoption = await adopt(request, repository);
+  const { request, adoption } = await adoptWithChart(wished, destination, flags, repository);
   const name =
     flags.name === undefined
       ? suggestedName(adoption, repository.folder, taken)
@@ -76,13 +82,52 @@ export async function initFromRepository(
     ? 'Move them, or name another directory, with --compose or --load-from'
     : `Move them, or choose another directory, as in \`gameday init gameday ${script}\``;
   const others = adoption.otherScripts.slice(0, 3).map((other) => `run ${pathWord(destination, other)}`);
-  const commands = ['run', 'audit', ...others];
+  const onCluster = adoption.chart ? ['check', 'run --backend kubernetes --context NAME'] : [];
+  const commands = request.isChartAlone
+    ? ['check', 'run --context NAME', 'audit --context NAME']
+    : ['run', 'audit', ...onCluster, ...others];
   if (adoption.isScriptNew || mayHaveMetrics(adoption, repository)) {
     const adopted = { name, request, adoption, repository, remedy };
-    return { ...(await writeTriedHome(destination, flags, adopted, whileRunning)), commands };
+    return {
+      ...(await writeTriedHome(destination, flags, adopted, request.isChartAlone ? undefined : whileRunning)),
+      commands,
+    };
   }
   const written = writeFiles(destination, name, adoptedFiles(name, home, adoption), remedy);
   return { ...written, summary: summarize(destination, name, adoption), commands };
+}
+
+/** Compose or a command stays the way to start the nodes. A chart does that only if nothing else does. */
+async function adoptWithChart(
+  wished: AdoptionRequest,
+  destination: Destination,
+  flags: InitOptions,
+  repository: Repository,
+): Promise<{ readonly request: AdoptionRequest; readonly adoption: Adoption }> {
+  const adopted = async (request: AdoptionRequest) => ({ request, adoption: await adopt(request, repository) });
+  const isNamed = (flags.chart ?? flags.values ?? flags.set) !== undefined;
+  const lacksApplication = (error: unknown) => hasCode(error, 'USAGE') && error.details.reason === NO_APPLICATION;
+  let chart: AdoptedChart | undefined;
+  try {
+    chart = await adoptChart(destination, flags, repository);
+  } catch (ofChart) {
+    if (isNamed) throw ofChart;
+    return adopted({ ...wished, notes: [`The chart is left out: ${messageOf(ofChart)}`] }).catch((error: unknown) => {
+      throw lacksApplication(error) ? ofChart : error;
+    });
+  }
+  return adopted({ ...wished, chart }).catch((error: unknown) => {
+    const isOfCompose = (wished.compose ?? wished.command ?? wished.targets) === undefined && hasCode(error, 'USAGE');
+    if (chart === undefined || !isOfCompose) throw error;
+    if (!isNamed && !lacksApplication(error)) {
+      const alone = `To use the chart alone, run \`gameday init --chart ${pathWord(destination, chart.paths[0]!)}\`.`;
+      throw new GamedayError('USAGE', `${error.message}\n${alone}`);
+    }
+    const field = { ...chart.field, entry: wished.service };
+    entryOf(chart.rendered, field);
+    const notes = repository.composeFiles().length > 0 ? [`Compose is left out: ${error.message.split('\n')[0]}`] : [];
+    return adopted({ ...wished, chart: { ...chart, field }, isChartAlone: true, notes });
+  });
 }
 
 function existingFile(flag: string, word: string, workingDirectory: string): string {

@@ -23,6 +23,9 @@ import type { Repository } from './repository.ts';
 /** Compose is asked about each further file, so their number is bounded. */
 const OTHER_FILES_MAX = 8;
 
+/** The reason of an error that says that Compose does not start the application. */
+export const NO_APPLICATION = 'no application';
+
 export interface Search {
   readonly repository: Repository;
   /** Messages give paths from here. */
@@ -53,7 +56,10 @@ export async function chooseEntry(
       'USAGE',
       'the Compose file has `include` or `extends`, which only Compose reads: install Docker with Compose',
     );
-  if (first === undefined) throw new GamedayError('USAGE', await lackingApplication(project, files, stray, search));
+  if (first === undefined)
+    throw new GamedayError('USAGE', await lackingApplication(project, files, stray, search), {
+      reason: NO_APPLICATION,
+    });
   const example = hasPort ? first : `${first}:${stray === undefined ? 8080 : portOf(stray)}`;
   const doubt =
     names.length > 1 ? `the load could go to ${listText(names)}` : 'the files do not say where the load goes';

@@ -2,6 +2,7 @@
 
 import { existsSync, lstatSync, statSync } from 'node:fs';
 import { dirname, isAbsolute, relative, resolve } from 'node:path';
+import type { KubernetesChart } from '../../api/kubernetes.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
@@ -16,6 +17,10 @@ export interface InitOptions {
   readonly command?: string;
   readonly targets?: readonly string[];
   readonly compose?: readonly string[];
+  /** `false` with `--no-chart`. */
+  readonly chart?: readonly string[] | false;
+  readonly values?: readonly string[];
+  readonly set?: KubernetesChart['set'];
   readonly script?: string;
   readonly rules?: readonly string[];
   readonly service?: string;

@@ -7,6 +7,8 @@ import { orUndefined } from '../../basics/or_undefined.ts';
 import { readCode } from '../files/javascript/code.ts';
 import { readText } from '../files/read_text.ts';
 import { DEFAULT_FILES, listedFiles } from '../inputs/compose/reading.ts';
+import { isDashboardText } from '../inputs/kubernetes/monitoring_files.ts';
+import { hasRules, isRuleText } from '../inputs/rules/documents.ts';
 import { codeOf, filesOf, importsModule } from '../programs/k6/imports.ts';
 
 /** The search skips third-party code, build output and the folders of tools. */
@@ -30,13 +32,6 @@ const METRICS_PATHS = [
 
 const COMPOSE_NAME = /^(docker-)?compose([.-].+)?\.ya?ml$|[.-]compose\.ya?ml$/;
 const K6_MODULE = /^k6(\/|$)/;
-const HAS_GROUPS = /^[\s{]*"?groups"?:/m;
-const HAS_RULE = /(^[\s-]*|[{,]\s*)"?(alert|record)"?:/m;
-/**
- * Matches rules that Prometheus cannot read: Helm's templates, rules inside a ConfigMap, and those of Grafana and Loki.
- */
-const OTHER_RULES =
-  /\{\{[^}]*(\s\$?\.(Values|Release|Chart)\b|\binclude ")|^kind:\s*ConfigMap|^apiVersion:\s*1\s*$|\}\s*\|[=~]\s*["`]/m;
 
 export class Repository {
   readonly folder: string;
@@ -83,13 +78,17 @@ export class Repository {
     return entries.filter((file) => !imported.has(file));
   }
 
+  yamlFiles(): string[] {
+    return this.#files.filter((file) => /\.ya?ml$/.test(file));
+  }
+
   filesWithRules(): string[] {
-    return this.#yaml((text) => HAS_GROUPS.test(text) && HAS_RULE.test(text));
+    return this.#yaml(hasRules);
   }
 
   /** Returns the files with rules that Prometheus can read. */
   ruleFiles(): string[] {
-    return this.filesWithRules().filter((file) => !OTHER_RULES.test(readOrEmpty(file)));
+    return this.#yaml(isRuleText);
   }
 
   prometheusFiles(): string[] {
@@ -129,10 +128,8 @@ export class Repository {
   }
 }
 
-/** Whether the file looks like a dashboard of Grafana with a query of Prometheus. */
 export function isDashboard(file: string): boolean {
-  const text = readOrEmpty(file);
-  return /"(panels|elements)"\s*:/.test(text) && /"expr"\s*:/.test(text);
+  return isDashboardText(readOrEmpty(file));
 }
 
 /** A broken script counts, so that its mistake is reported. Throws if a file cannot be read. */

@@ -4,10 +4,13 @@ import { dirname } from 'node:path';
 import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { isJob } from '../inputs/compose/members.ts';
+import { entryOf } from '../inputs/kubernetes/entry.ts';
+import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
 import { lackingAlerts, notJudgedLine } from '../inputs/rules/lacks.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { addressVariables } from '../programs/k6/address_variables.ts';
 import type { Adoption } from './adoption.ts';
+import type { AdoptedChart } from './chart.ts';
 import { calledEntries } from './entry_choice.ts';
 import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
@@ -16,7 +19,8 @@ const OUTSIDE_COPY = "a run starts a copy, which reaches only the hosts that the
 const OUTSIDE_PROCESSES = 'processes are not a copy: they use the databases and services that their settings name';
 
 export function summarize(surroundings: Surroundings, system: string, adoption: Adoption): Summary {
-  const { compose, layout, metrics, pushes, script, ruleFiles, rules, dashboards, notes } = adoption;
+  const { compose, layout, metrics, pushes, script, ruleFiles, rules, dashboards, notes, chart, isChartAlone } =
+    adoption;
   const paths = (files: readonly string[]) => listText(files.map((file) => pathWord(surroundings, file)));
   const rows: [string, string][] = [];
   if (compose !== undefined && layout !== undefined) {
@@ -24,6 +28,7 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
     const files = paths([compose.file].flat());
     rows.push(['nodes', `${counted(layout.nodes.length, 'container')} of ${services}, from ${files}`]);
   }
+  if (chart !== undefined) rows.push(['chart', chartText(chart, paths)]);
   rows.push(['load', `${paths([script])}${loadText(adoption)}`]);
   const ofNodes = metrics && [{ path: metrics.path, labels: { job: metrics.job ?? system, instance: 'node' } }];
   const scrapes = layout?.scrapes ?? ofNodes ?? [];
@@ -32,8 +37,10 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   const prometheus = compose?.prometheus ?? adoption.prometheus;
   if (sources.length > 0)
     rows.push(['metrics', `${listText(sources)}${prometheus ? `, from ${paths([prometheus])}` : ''}`]);
-  const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${paths(ruleFiles)}`;
-  rows.push(['rules', ruleFiles.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
+  const places = [...(chart?.rules.length ? ['the chart'] : []), ...ruleFiles.map((file) => paths([file]))];
+  const alerts = `${counted(rules.filter(({ alert }) => alert).length, 'alert')} in ${listText(places)}`;
+  rows.push(['rules', places.length === 0 ? 'none were found: k6 alone judges the load' : alerts]);
+  if (chart?.dashboards.length) rows.push(['panels', `${counted(chart.dashboards.length, 'dashboard')} in the chart`]);
   if (dashboards.length > 0) {
     const folders = paths([...new Set(dashboards.map(dirname))]);
     rows.push([
@@ -43,13 +50,24 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   }
   const breakable = layout?.started.filter((name) => !isJob(name, layout));
   if (breakable !== undefined) rows.push(['faults', `can target ${listText(breakable)}`]);
-  if (adoption.targets === undefined) rows.push(['outside', layout === undefined ? OUTSIDE_PROCESSES : OUTSIDE_COPY]);
+  if (adoption.targets === undefined)
+    rows.push(['outside', layout === undefined && !isChartAlone ? OUTSIDE_PROCESSES : OUTSIDE_COPY]);
+  // The chart's monitors decide on the labels, and `check` asks them.
+  if (chart !== undefined) return { rows, notes };
   const ofAgents = layout?.scrapeSources.ofAgents?.map(({ job, address = '' }) => ({ job, instance: address })) ?? [];
   const targets = [...scrapes.map(({ labels }) => labels), ...ofAgents];
   const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : [])) ?? [];
   // Pushed series bring their own job, as those of a job with `honor_labels` do.
   const lacking = lackingAlerts(rules, targets, pushes ? [{ honor_labels: true }] : scrapeConfigs);
   return { rows, notes: [...notes, ...lackNotes(lacking)] };
+}
+
+function chartText(
+  { paths: own, values, rendered }: AdoptedChart,
+  paths: (files: readonly string[]) => string,
+): string {
+  const workloads = listText(workloadsOf(rendered.objects).map(({ name }) => name)) || 'no workload';
+  return `${paths(own)}${values.length > 0 ? ` with ${paths(values)}` : ''}: ${workloads}, in the namespace ${rendered.namespace}`;
 }
 
 /** Names the alerts that will make a run inconclusive. The user has to accept that they are not judged. */
@@ -62,9 +80,11 @@ function lackNotes(lacking: readonly AlertNotJudged[]): string[] {
 }
 
 /** Says where the load goes, and by which variable if a run has to set one. */
-function loadText({ layout, script, targets }: Adoption): string {
+function loadText({ layout, script, targets, chart, isChartAlone }: Adoption): string {
   const variables = addressVariables(script);
   const by = variables.length === 0 ? '' : `, by ${listText(variables.map(({ name }) => name))}`;
+  const service = isChartAlone && entryOf(chart!.rendered, chart!.field);
+  if (service) return ` to the Service ${service.service}:${service.port}${by}`;
   if (layout === undefined)
     return `${targets === undefined ? '' : ` to ${counted(targets.length, 'running node')}`}${by}`;
   const { entry, project } = layout;

@@ -73,7 +73,11 @@ export async function writeTriedHome(
     ...(each.isScriptNew ? [{ path: relative(home, each.script), text: script }] : []),
   ];
   const wishes = adoption.isScriptNew ? wishesOf(destination, flags, adoption, repository) : undefined;
-  const task = { ...adopted, wishes, mayWrite: adoption.compose !== undefined || flags.writes === true };
+  const task = {
+    ...adopted,
+    wishes,
+    mayWrite: adoption.compose !== undefined || adoption.isChartAlone || flags.writes === true,
+  };
   // This finds a mistake in a file that the user has named before anything is written or started.
   const guesses = await guess(task);
   const first = filesOf(adoption, rootScript(applicationOf(adoption).baseUrl));

@@ -57,8 +57,13 @@ export function manifestHere({
 /** Returns a context for a manifest's system, with the scenarios and data directory of its home. */
 async function withManifest(context: Context, word: string): Promise<Context> {
   const { workingDirectory } = context;
-  const systems = await Systems.file(word, workingDirectory);
+  const written = await Systems.file(word, workingDirectory);
   const directories = new RunDirectories(context.directories.data.ofManifest(resolve(workingDirectory, word)));
+  const systems = written.map(async (manifest) => {
+    if (manifest.kubernetes === undefined) return manifest;
+    const { withChartFiles } = await import('../../inputs/kubernetes/monitoring_files.ts');
+    return withChartFiles(manifest, written.home, directories.data, context.signals.signal);
+  });
   const chosen = { ...context, systems, directories };
   const options = { folder: systems.scenarioFolder, listing: commandFor(chosen, 'list', '') };
   return { ...chosen, catalogue: new ScenarioCatalogue(systems.home, options) };

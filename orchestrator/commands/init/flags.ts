@@ -1,9 +1,15 @@
 /** The flags and help of `init`. */
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import type { InitOptions } from '../../init/index.ts';
 import { commaSeparated } from '../../model/flag_values.ts';
 import type { Cli } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
+
+function setting(word: string, earlier: InitOptions['set'] = {}): InitOptions['set'] {
+  const [, key, value] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
+  if (key === undefined) throw new InvalidArgumentError('Expected a key and a value, such as metrics.enabled=true.');
+  return { ...earlier, [key]: value! };
+}
 
 export function declareInit(command: Command, cli: Cli): void {
   const each = (file: string, earlier: readonly string[] = []) => [...earlier, file];
@@ -20,6 +26,16 @@ export function declareInit(command: Command, cli: Cli): void {
       new Option('--compose <file>', 'Compose file; repeat it for overrides (default: search for it)')
         .argParser(each)
         .conflicts(['command', 'targets']),
+    )
+    .addOption(
+      new Option('--chart <path>', 'Helm chart, kustomization or manifests; can be repeated (default: search for it)')
+        .argParser((path, earlier?: readonly string[] | false) => each(path, earlier || []))
+        .conflicts('from'),
+    )
+    .option('--no-chart', 'Leave out the chart')
+    .addOption(new Option('--values <file>', "Helm's values file; can be repeated").argParser(each).conflicts('from'))
+    .addOption(
+      new Option('--set <key=value>', 'A value for Helm; can be repeated').argParser(setting).conflicts('from'),
     )
     .option('--script <file>', 'k6 script (default: search for it, or else write one)')
     .addOption(
@@ -56,6 +72,7 @@ export function declareInit(command: Command, cli: Cli): void {
         'gameday init',
         'gameday init my-redis --from redis',
         'gameday init --compose stack.yml --script load.js --rules alerts.yml',
+        'gameday init --chart deploy/chart --values deploy/staging.yaml',
         'gameday init --load-from /v3/api-docs',
         "gameday init my-system --command 'node server.mjs'",
         'gameday init my-system --targets http://10.0.0.1:8080,http://10.0.0.2:8080',

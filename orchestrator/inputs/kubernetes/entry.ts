@@ -4,7 +4,7 @@ import type { Service, ServicePort } from 'kubernetes-types/core/v1.d.ts';
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type KubernetesObject, type Named, ofKind } from '../../model/kubernetes.ts';
-import type { Rendered } from './render.ts';
+import { type Rendered, sourceOf } from './render.ts';
 import { workloadsBehind, workloadsOf } from './workloads.ts';
 
 export interface Entry {
@@ -35,7 +35,7 @@ export function entryOf(rendered: Rendered, chart: KubernetesChart): Entry | und
   const signs = (service: Named<Service>) => [
     behind(service).some((name) => chart.tested?.includes(name) ?? true),
     routed.some(({ name }) => name === service.metadata.name),
-    !rendered.sources?.[`Service/${service.metadata.name}`]?.includes('/charts/'),
+    !sourceOf(rendered, service).includes('/charts/'),
     service.spec!.ports!.some((port) => !isForMetrics(port)),
     ['LoadBalancer', 'NodePort'].includes(service.spec!.type!),
     service.spec!.ports!.some(isHttp),

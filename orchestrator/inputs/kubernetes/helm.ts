@@ -3,6 +3,8 @@
 import { resolve } from 'node:path';
 import { parse } from 'yaml';
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
+import { GamedayError, hasCode } from '../../model/error.ts';
+import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import { objectsIn, type SourcedObject } from './objects.ts';
 import type { Renderer } from './renderer.ts';
 
@@ -32,9 +34,22 @@ export async function helmObjects(
     '--',
     chart.release,
     chart.path,
-  ]);
+  ]).catch((error: unknown) => {
+    throw hasCode(error, 'USAGE')
+      ? new GamedayError('USAGE', error.message + nextStep(error.message, chart.path))
+      : error;
+  });
   const parts = text.split(/^---\n# Source: (.+)\n/m);
   return parts.flatMap((source, index) => (index % 2 === 1 ? objectsIn(parts[index + 1]!, source) : []));
+}
+
+/** Gameday downloads no subchart, since that would write into the team's folder. */
+function nextStep(complaint: string, path: string): string {
+  if (complaint.includes('missing in charts/'))
+    return `\nRun \`helm dependency update ${shellWord(pathFrom(process.cwd(), path))}\`, and try again.`;
+  return /execution error|nil pointer|specifications of the schema/.test(complaint)
+    ? '\nIf a value is missing, give it with --set or --values of `gameday init`, or in `kubernetes` of the manifest.'
+    : '';
 }
 
 /** Helm ends a value at a comma, except in a list such as `{a,b}`. */

@@ -6,6 +6,7 @@ import type { KubernetesChart } from '../../../api/kubernetes.ts';
 import { readText } from '../../files/read_text.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { type KubernetesObject, templateOf } from '../../model/kubernetes.ts';
+import { pathFrom } from '../../model/shell_word.ts';
 import { learnObjects } from '../secrets/kubernetes.ts';
 import { helmObjects, releaseOf } from './helm.ts';
 import { replaceImages } from './images.ts';
@@ -22,6 +23,8 @@ export interface Rendered {
   readonly sources?: Readonly<Record<string, string>>;
 }
 
+/** A kustomization may read files outside its folder, as it may with Flux. */
+const KUSTOMIZE = ['kustomize', '--load-restrictor=LoadRestrictionsNone'];
 export const KUSTOMIZATIONS = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 
 const renderings = new Map<string, Promise<Rendered>>();
@@ -40,11 +43,8 @@ export async function renderChart(chart: KubernetesChart, home: string, signal?:
   } catch (error) {
     renderings.delete(key);
     if (!hasCode(error, 'USAGE')) throw error;
-    throw new GamedayError(
-      'USAGE',
-      `cannot render ${pathsOf(chart, home).join(', ')}: ${error.message}`,
-      error.details,
-    );
+    const shown = pathsOf(chart, home).map((path) => pathFrom(process.cwd(), path));
+    throw new GamedayError('USAGE', `cannot render ${shown.join(', ')}: ${error.message}`);
   }
 }
 
@@ -53,6 +53,11 @@ export async function renderAgain(chart: KubernetesChart, home: string): Promise
   const rendered = await render(chart, home, undefined);
   replaceImages(rendered.objects, chart.images ?? {});
   return rendered;
+}
+
+/** Returns the template, the kustomization or the file that an object comes from. */
+export function sourceOf({ sources }: Rendered, { kind, metadata }: KubernetesObject): string {
+  return sources?.[`${kind}/${metadata.name}`] ?? '';
 }
 
 export function isHelmChart(path: string): boolean {
@@ -80,7 +85,7 @@ async function render(chart: KubernetesChart, home: string, signal: AbortSignal 
       );
     } else if (KUSTOMIZATIONS.some((name) => existsSync(join(path, name)))) {
       const kubectl = await rendererOf('kubectl', signal);
-      found.push(...objectsIn(await kubectl(['kustomize', path]), relative(home, path) || '.'));
+      found.push(...objectsIn(await kubectl([...KUSTOMIZE, path]), relative(home, path) || '.'));
     } else found.push(...manifestFiles(path).flatMap((file) => objectsIn(readText(file), relative(home, file))));
   }
   const objects = found.map(({ object }) => object);

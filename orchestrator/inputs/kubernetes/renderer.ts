@@ -13,7 +13,7 @@ const OUTPUT_BYTES_MAX = 2 ** 28;
 export type Renderer = (words: readonly string[]) => Promise<string>;
 
 /** Returns a function that resolves with the tool's output, or throws USAGE with its complaint. */
-export async function rendererOf(tool: 'helm' | 'kubectl', signal: AbortSignal | undefined): Promise<Renderer> {
+export async function rendererOf(tool: 'helm' | 'kubectl', signal?: AbortSignal): Promise<Renderer> {
   const progress = createProgressRenderer(process.stderr);
   const tools = await obtain([tool], {
     signal,

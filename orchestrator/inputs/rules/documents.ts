@@ -67,3 +67,20 @@ function resourcesIn(resource: YAMLMap): YAMLMap[] {
   const items = resource.get('items');
   return isSeq(items) ? items.items.filter(isMap).flatMap(resourcesIn) : [resource];
 }
+
+const HAS_GROUPS = /^[\s{]*"?groups"?:/m;
+const HAS_RULE = /(^[\s-]*|[{,]\s*)"?(alert|record)"?:/m;
+/**
+ * Matches rules that Prometheus cannot read: Helm's templates, rules inside a ConfigMap, and those of Grafana and Loki.
+ */
+const OTHER_RULES =
+  /\{\{[^}]*(\s\$?\.(Values|Release|Chart)\b|\binclude ")|^kind:\s*ConfigMap|^apiVersion:\s*1\s*$|\}\s*\|[=~]\s*["`]/m;
+
+export function hasRules(text: string): boolean {
+  return HAS_GROUPS.test(text) && HAS_RULE.test(text);
+}
+
+/** Whether the text looks like rules that Prometheus can read. */
+export function isRuleText(text: string): boolean {
+  return hasRules(text) && !OTHER_RULES.test(text);
+}

@@ -1,0 +1,146 @@
+/** Chooses the chart that describes a team's system, and says what it brings. */
+
+import { existsSync } from 'node:fs';
+import { dirname, relative, resolve } from 'node:path';
+import type { KubernetesChart } from '../../api/kubernetes.ts';
+import { listText } from '../../basics/list_text.ts';
+import { messageOf } from '../../basics/message_of.ts';
+import { orUndefined } from '../../basics/or_undefined.ts';
+import { type MonitoringFile, monitoringFiles } from '../inputs/kubernetes/monitoring_files.ts';
+import { isHelmChart, type Rendered, renderChart } from '../inputs/kubernetes/render.ts';
+import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
+import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
+import { isBelow } from '../inputs/system_files.ts';
+import { GamedayError } from '../model/error.ts';
+import { chartCandidates } from './chart_search.ts';
+import { monitoringSwitches, switchedOn, valuesFiles, withValuesFile } from './chart_values.ts';
+import { type Destination, type InitOptions, pathWord } from './options.ts';
+import { type Repository, readOrEmpty } from './repository.ts';
+
+export interface AdoptedChart {
+  /** The manifest's field. */
+  readonly field: KubernetesChart;
+  /** The absolute paths of the chart, and of its values files. */
+  readonly paths: readonly string[];
+  readonly values: readonly string[];
+  readonly rendered: Rendered;
+  readonly rules: readonly FileRule[];
+  readonly dashboards: readonly MonitoringFile[];
+  readonly notes: readonly string[];
+}
+
+/** Each candidate is rendered, so their number is bounded. */
+const CANDIDATES_MAX = 6;
+
+/** Returns undefined if the repository has no chart. Throws the reason if none can be rendered. */
+export async function adoptChart(
+  destination: Destination,
+  flags: InitOptions,
+  repository: Repository,
+): Promise<AdoptedChart | undefined> {
+  if (flags.chart === false) return undefined;
+  const named = flags.chart?.map(existing('--chart', destination));
+  const forHelm = (flags.values ?? flags.set) !== undefined;
+  const all = (named ? [named] : chartCandidates(repository)).filter((paths) => !forHelm || paths.some(isHelmChart));
+  if (forHelm && all.length === 0)
+    throw new GamedayError('USAGE', '--values and --set need a Helm chart: name one with --chart');
+  const charts: AdoptedChart[] = [];
+  const errors: unknown[] = [];
+  for (const paths of all.slice(0, CANDIDATES_MAX))
+    await read(paths, destination, flags).then(
+      (chart) => charts.push(chart),
+      (error) => errors.push(error),
+    );
+  const [best] = charts
+    .filter((chart) => named || workloadsOf(chart.rendered.objects).length > 0)
+    .sort((a, b) => rank(b) - rank(a));
+  if (best === undefined && errors.length > 0) throw errors[0];
+  if (best === undefined) return undefined;
+  const isOther = ([path]: string[]) => !best.paths.some((own) => `${path}/`.startsWith(`${own}/`));
+  const others = all.filter(isOther).map(([path]) => pathWord(destination, path!));
+  const shown = others.length > 4 ? [...others.slice(0, 3), `${others.length - 3} more`] : others;
+  const choice = others.length === 0 ? [] : [`Not used: ${listText(shown)}. --chart chooses, and can be repeated.`];
+  return {
+    ...best,
+    notes: [...best.notes, ...choice, ...errors.slice(0, 1).map((error) => `Gameday ${messageOf(error)}`)],
+  };
+}
+
+function existing(flag: string, { workingDirectory }: Destination): (word: string) => string {
+  return (word) => {
+    const path = resolve(workingDirectory, word).replace(/\/(Chart\.yaml|kustomization\.ya?ml)$/, '');
+    if (existsSync(path)) return path;
+    throw new GamedayError('USAGE', `${flag} ${word} does not exist`);
+  };
+}
+
+/** A workload that is there twice shows that a folder mixes environments. */
+function rank({ rendered: { objects }, rules }: AdoptedChart): number {
+  const names = workloadsOf(objects).map(({ name }) => name);
+  const hasMonitor = objects.some(({ kind }) => kind === 'ServiceMonitor' || kind === 'PodMonitor');
+  return 4 * Number(new Set(names).size === names.length) + 2 * Number(rules.length > 0) + Number(hasMonitor);
+}
+
+async function read(paths: readonly string[], destination: Destination, flags: InitOptions): Promise<AdoptedChart> {
+  const { directory: home } = destination;
+  const fromHome = (path: string) => relative(home, path) || '.';
+  const helm = paths.find(isHelmChart);
+  let field: KubernetesChart = {
+    path: paths.length === 1 ? fromHome(paths[0]!) : paths.map(fromHome),
+    values: flags.values?.map(existing('--values', destination)).map(fromHome),
+    set: flags.set,
+  };
+  if (helm !== undefined && field.values === undefined) field = await withValuesFile(field, helm, home);
+  const switches = helm === undefined ? [] : await monitoringSwitches(field, helm, home);
+  field = switchedOn(field, switches);
+  const rendered = await renderChart(field, home);
+  const files = monitoringFiles(rendered);
+  const rules = files.filter(({ kind }) => kind === 'rules').flatMap(rulesIn);
+  const values = (field.values ?? []).map((file) => resolve(home, file));
+  const unused = helm === undefined || flags.values ? [] : valuesFiles(helm).filter((file) => !values.includes(file));
+  const notes = [
+    switches.length > 0 &&
+      `The chart's monitoring is off, so the manifest sets ${listText(switches)}. Make sure that your cluster does, too.`,
+    helm !== undefined &&
+      rules.length === 0 &&
+      'The chart has no rules with these values. If others add some, give them with --values or --set.',
+    unused.length > 0 && `Not used: ${listText(unused.map((file) => pathWord(destination, file)))}. --values chooses.`,
+  ].filter((note) => note !== false);
+  return {
+    field,
+    paths,
+    values,
+    rendered,
+    rules,
+    dashboards: files.filter(({ kind }) => kind === 'dashboards'),
+    notes,
+  };
+}
+
+function rulesIn(source: { readonly name: string; readonly text: string }): FileRule[] {
+  return readRuleFile(source).groups.flatMap(({ rules }) => rules);
+}
+
+/** Whether the chart deploys each rule of a file, which would then be judged twice. */
+export function hasRulesOf({ rules }: AdoptedChart, file: string): boolean {
+  const own = rulesIn({ name: file, text: readOrEmpty(file) });
+  const isDeployed = ({ alert, record }: FileRule) =>
+    rules.some((rule) => rule.alert === alert && rule.record === record);
+  return own.length > 0 && own.every(isDeployed);
+}
+
+/** Whether the file is one of Helm's templates, or a manifest that the chart has as it is. */
+export function isPartOf({ paths, rendered }: AdoptedChart, file: string, home: string): boolean {
+  const isTemplate = paths.some(
+    (path) => isHelmChart(path) && isBelow(path, file) && /\/templates\/|values/.test(relative(dirname(path), file)),
+  );
+  return isTemplate || Object.values(rendered.sources ?? {}).includes(relative(home, file));
+}
+
+/** Whether the chart deploys a dashboard with the title of this file. */
+export function hasDashboardOf({ dashboards }: AdoptedChart, file: string): boolean {
+  const titleOf = (text: string): unknown => orUndefined(() => JSON.parse(text).title);
+  // A file that is no JSON is a template.
+  const title = titleOf(readOrEmpty(file));
+  return dashboards.some(({ text }) => title === undefined || titleOf(text) === title);
+}
