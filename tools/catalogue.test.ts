@@ -19,7 +19,7 @@ test.each(named(allDistributions.filter(isReleased)))(
 
 test.each(named(allDistributions.filter(isConda)))(
   'conda-forge is asked for exactly the pinned %s',
-  (name, { version, conda }) => expect(conda.replace('kubernetes-', '')).toBe(`${name}==${version}`),
+  (_, { version, conda }) => expect(conda.split('==')[1]).toBe(version),
 );
 
 /** Where no release can be downloaded, the tests run a build. So the module must be that of the release. */

@@ -4,30 +4,20 @@
  */
 import type {
   BinaryDistribution,
+  CondaDistribution,
   GoDistribution,
   NpmDistribution,
   OptionalDistribution,
   Release,
-  Source,
-  Tool,
   ToolName,
 } from './distribution.ts';
 import { grafana } from './grafana.ts';
-import { helm } from './helm.ts';
 import { flawOfK6 } from './k6/results.ts';
 import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
+import { helm, kubectl } from './kubernetes_clients.ts';
 import rocksdb from './rocksdb/package.json' with { type: 'json' };
 
-export type { GoDistribution, NpmDistribution, Release, Tool, ToolName } from './distribution.ts';
-
-/** A program that is only taken as a binary: its release, or else the package of conda-forge. */
-export interface CondaDistribution extends Source<Tool> {
-  readonly release: Release;
-  /** The package in the pinned version, as conda writes it. */
-  readonly conda: string;
-  /** URL of the page on how to install it. */
-  readonly instructions: string;
-}
+export type { CondaDistribution, GoDistribution, NpmDistribution, Release, Tool, ToolName } from './distribution.ts';
 
 export type ReleasedDistribution = (GoDistribution | CondaDistribution | BinaryDistribution | OptionalDistribution) & {
   readonly release: Release;
@@ -298,7 +288,7 @@ export const catalogue: readonly Distribution[] = [
   },
 ];
 
-export const allDistributions: readonly Distribution[] = [...catalogue, helm, ...kubernetesCatalogue];
+export const allDistributions: readonly Distribution[] = [...catalogue, helm, kubectl, ...kubernetesCatalogue];
 
 export function isGo(distribution: Distribution): distribution is GoDistribution {
   return 'build' in distribution;

@@ -94,6 +94,15 @@ export interface BinaryDistribution extends Source<Tool> {
   readonly instructions: string;
 }
 
+/** A program that is only taken as a binary: its release, or else the package of conda-forge. */
+export interface CondaDistribution extends Source<Tool> {
+  readonly release: Release;
+  /** The package in the pinned version, as conda writes it. */
+  readonly conda: string;
+  /** URL of the page on how to install it. */
+  readonly instructions: string;
+}
+
 /** A large program that only serves people who watch a run. It is not downloaded in CI. */
 export interface OptionalDistribution extends BinaryDistribution {
   readonly isOptional: true;

@@ -1,5 +1,5 @@
 /**
- * kubectl, and the programs of the cluster that the tests start. `gameday doctor` looks for none of them. Modules that only the
+ * The programs of the cluster that the tests start. `gameday doctor` looks for none of them. Modules that only the
  * tests build are in `testing/`, which the package leaves out.
  */
 import type { GoDistribution } from './distribution.ts';
@@ -20,22 +20,6 @@ const KUBERNETES_SERVERS = ['kube-apiserver', 'kube-controller-manager', 'kube-s
 const CHAOS_MESH_VERSION = '0.9.1-0.20260902003049-47411975a8cb';
 
 export const kubernetesCatalogue: readonly GoDistribution[] = [
-  {
-    name: 'kubectl',
-    version: KUBERNETES_VERSION,
-    accepts: '>=1.30.0',
-    tools: {
-      // The pattern leaves out the suffix that clouds give their builds, such as `-eks-1552ad0`, which semver would take for a
-      // prerelease.
-      kubectl: {
-        // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
-        versionArguments: ['version', '--context=no context', '--client'],
-        versionPattern: /^Client Version: v(\d+\.\d+\.\d+)/,
-        goPackage: 'k8s.io/kubernetes/cmd/kubectl',
-      },
-    },
-    build: KUBERNETES_BUILD,
-  },
   {
     name: 'kubernetes',
     version: KUBERNETES_VERSION,

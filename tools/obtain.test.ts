@@ -87,8 +87,8 @@ describe('what the machine has', () => {
   });
 
   test('for a tool without a release, no download is tried or advised', async () => {
-    const error = await failure(['kubectl'], machine({ PATH: home, GAMEDAY_MICROMAMBA: 'off' }));
-    expect(error.failures[0]?.attempts.map(({ way }) => way)).toEqual(['GAMEDAY_KUBECTL', 'PATH', 'cache', 'go build']);
+    const error = await failure(['coredns'], machine({ PATH: home, GAMEDAY_MICROMAMBA: 'off' }));
+    expect(error.failures[0]?.attempts.map(({ way }) => way)).toEqual(['GAMEDAY_COREDNS', 'PATH', 'cache', 'go build']);
     expect(error.message).toContain('What to do: put it on the PATH, or install Go');
   });
 

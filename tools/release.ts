@@ -43,7 +43,7 @@ export async function fetchRelease(
   if (!expected) throw new Error(`${listUrl} has no checksum for ${archive}`);
 
   const url = releaseUrl(distribution, archive, surroundings);
-  const file = join(directory, archive);
+  const file = join(directory, archive.replaceAll('/', '-'));
   const actual = await saveAndHash(url, file, get, (bytes, total) => onBytes(archive, bytes, total));
   if (actual !== expected) {
     throw new Error(`${url} has the wrong checksum: sha256 is ${actual}, but ${listUrl} has ${expected}`);

@@ -7,7 +7,7 @@ import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { type MonitoringFile, monitoringFiles } from '../inputs/kubernetes/monitoring_files.ts';
-import { isHelmChart, type Rendered, renderChart } from '../inputs/kubernetes/render.ts';
+import { isHelmChart, obtainRenderers, type Rendered, renderChart } from '../inputs/kubernetes/render.ts';
 import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
 import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { isBelow } from '../inputs/system_files.ts';
@@ -31,6 +31,7 @@ export interface AdoptedChart {
 
 /** Each candidate is rendered, so their number is bounded. */
 const CANDIDATES_MAX = 6;
+const NO_RULES = 'The chart has no rules with these values. If others add some, give them with --values or --set.';
 
 /** Returns undefined if the repository has no chart. Throws the reason if none can be rendered. */
 export async function adoptChart(
@@ -45,25 +46,29 @@ export async function adoptChart(
   if (forHelm && all.length === 0)
     throw new GamedayError('USAGE', '--values and --set need a Helm chart: name one with --chart');
   const charts: AdoptedChart[] = [];
-  const errors: unknown[] = [];
-  for (const paths of all.slice(0, CANDIDATES_MAX))
-    await read(paths, destination, flags).then(
-      (chart) => charts.push(chart),
-      (error) => errors.push(error),
-    );
-  const [best] = charts
-    .filter((chart) => named || workloadsOf(chart.rendered.objects).length > 0)
-    .sort((a, b) => rank(b) - rank(a));
-  if (best === undefined && errors.length > 0) throw errors[0];
+  let failure: unknown;
+  for (const paths of all.slice(0, CANDIDATES_MAX)) {
+    try {
+      const chart = await read(paths, destination, flags);
+      if (named || workloadsOf(chart.rendered.objects).length > 0) charts.push(chart);
+    } catch (error) {
+      destination.obtaining?.signal?.throwIfAborted();
+      // Only the failure of the likeliest candidate is worth telling.
+      if (charts.length === 0) failure ??= error;
+    }
+  }
+  const [best] = charts.sort((a, b) => rank(b) - rank(a));
+  if (best === undefined && failure !== undefined) throw failure;
   if (best === undefined) return undefined;
-  const isOther = ([path]: string[]) => !best.paths.some((own) => `${path}/`.startsWith(`${own}/`));
-  const others = all.filter(isOther).map(([path]) => pathWord(destination, path!));
-  const shown = others.length > 4 ? [...others.slice(0, 3), `${others.length - 3} more`] : others;
-  const choice = others.length === 0 ? [] : [`Not used: ${listText(shown)}. --chart chooses, and can be repeated.`];
-  return {
-    ...best,
-    notes: [...best.notes, ...choice, ...errors.slice(0, 1).map((error) => `Gameday ${messageOf(error)}`)],
-  };
+  const isOther = (path: string) => !best.paths.some((own) => isBelow(own, path));
+  const others = notUsed(all.map(([path]) => path!).filter(isOther), '--chart', destination);
+  return { ...best, notes: [...best.notes, ...others, ...(failure ? [`Gameday ${messageOf(failure)}`] : [])] };
+}
+
+function notUsed(paths: readonly string[], flag: string, destination: Destination): string[] {
+  const words = paths.map((path) => pathWord(destination, path));
+  const shown = words.length > 4 ? [...words.slice(0, 3), `${words.length - 3} more`] : words;
+  return words.length === 0 ? [] : [`Not used: ${listText(shown)}. ${flag} chooses, and can be repeated.`];
 }
 
 function existing(flag: string, { workingDirectory }: Destination): (word: string) => string {
@@ -82,7 +87,7 @@ function rank({ rendered: { objects }, rules }: AdoptedChart): number {
 }
 
 async function read(paths: readonly string[], destination: Destination, flags: InitOptions): Promise<AdoptedChart> {
-  const { directory: home } = destination;
+  const { directory: home, obtaining = {} } = destination;
   const fromHome = (path: string) => relative(home, path) || '.';
   const helm = paths.find(isHelmChart);
   let field: KubernetesChart = {
@@ -90,22 +95,22 @@ async function read(paths: readonly string[], destination: Destination, flags: I
     values: flags.values?.map(existing('--values', destination)).map(fromHome),
     set: flags.set,
   };
-  if (helm !== undefined && field.values === undefined) field = await withValuesFile(field, helm, home);
-  const switches = helm === undefined ? [] : await monitoringSwitches(field, helm, home);
+  await obtainRenderers(field, home, obtaining);
+  if (helm !== undefined && field.values === undefined) field = await withValuesFile(field, helm, destination);
+  const switches = helm === undefined ? [] : await monitoringSwitches(field, helm, destination);
   field = switchedOn(field, switches);
-  const rendered = await renderChart(field, home);
+  const rendered = await renderChart(field, home, obtaining.signal);
   const files = monitoringFiles(rendered);
   const rules = files.filter(({ kind }) => kind === 'rules').flatMap(rulesIn);
   const values = (field.values ?? []).map((file) => resolve(home, file));
   const unused = helm === undefined || flags.values ? [] : valuesFiles(helm).filter((file) => !values.includes(file));
   const notes = [
-    switches.length > 0 &&
-      `The chart's monitoring is off, so the manifest sets ${listText(switches)}. Make sure that your cluster does, too.`,
-    helm !== undefined &&
-      rules.length === 0 &&
-      'The chart has no rules with these values. If others add some, give them with --values or --set.',
-    unused.length > 0 && `Not used: ${listText(unused.map((file) => pathWord(destination, file)))}. --values chooses.`,
-  ].filter((note) => note !== false);
+    ...(switches.length > 0
+      ? [`The manifest turns on ${listText(switches)}. Make sure that your cluster has that monitoring, too.`]
+      : []),
+    ...(helm !== undefined && rules.length === 0 ? [NO_RULES] : []),
+    ...notUsed(unused, '--values', destination),
+  ];
   return {
     field,
     paths,

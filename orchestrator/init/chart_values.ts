@@ -12,6 +12,7 @@ import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
 import { hasCode } from '../model/error.ts';
 import { ofKind } from '../model/kubernetes.ts';
 import { PRODUCTION } from './chart_search.ts';
+import type { Destination } from './options.ts';
 import { readOrEmpty } from './repository.ts';
 
 const MONITORING = /monitor|metric|prometheus|alert|rule|dashboard|grafana|observ|exporter/i;
@@ -30,19 +31,23 @@ export function valuesFiles(chart: string): string[] {
 }
 
 /** Takes the values of production, or else the defaults, or else any file with which the chart renders. */
-export async function withValuesFile(chart: KubernetesChart, path: string, home: string): Promise<KubernetesChart> {
-  const files = valuesFiles(path).map((file) => [relative(home, file)]);
-  const ofProduction = files.filter(([file]) => PRODUCTION.test(relative(path, resolve(home, file!))));
+export async function withValuesFile(
+  chart: KubernetesChart,
+  path: string,
+  place: Destination,
+): Promise<KubernetesChart> {
+  const files = valuesFiles(path).map((file) => [relative(place.directory, file)]);
+  const ofProduction = files.filter(([file]) => PRODUCTION.test(relative(path, resolve(place.directory, file!))));
   for (const values of new Set([...ofProduction, undefined, ...files]))
-    if (await renderIfValid({ ...chart, values }, home)) return { ...chart, values };
+    if (await renderIfValid({ ...chart, values }, place)) return { ...chart, values };
   return chart;
 }
 
 /** Tries the switches that are off, and returns the fewest with which the chart has the most monitoring. */
-export async function monitoringSwitches(chart: KubernetesChart, path: string, home: string): Promise<string[]> {
-  const workloads = workloadsOf((await renderChart(chart, home)).objects).length;
+export async function monitoringSwitches(chart: KubernetesChart, path: string, place: Destination): Promise<string[]> {
+  const workloads = workloadsOf((await renderChart(chart, place.directory, place.obtaining?.signal)).objects).length;
   const worth = async (keys: readonly string[]) => {
-    const rendered = await renderIfValid(switchedOn(chart, keys), home);
+    const rendered = await renderIfValid(switchedOn(chart, keys), place);
     // A switch that starts a Prometheus or a Grafana is not about the application.
     return rendered === undefined || workloadsOf(rendered.objects).length > workloads
       ? -1
@@ -50,7 +55,7 @@ export async function monitoringSwitches(chart: KubernetesChart, path: string, h
   };
   let keys: string[] = [];
   // One switch may have no effect without another, so all stay on at first.
-  for (const key of await switchesOff(chart, path, home))
+  for (const key of await switchesOff(chart, path, place))
     if ((await worth([...keys, key])) >= (await worth(keys))) keys.push(key);
   for (const key of keys.toReversed()) {
     const fewer = keys.filter((other) => other !== key);
@@ -77,9 +82,9 @@ function amountOfMonitoring(rendered: Rendered): number {
 }
 
 /** Returns the values that are not true, and that the templates of monitoring ask for or that are named after it. */
-async function switchesOff(chart: KubernetesChart, path: string, home: string): Promise<string[]> {
-  const defaults = await (await rendererOf('helm'))(['show', 'values', path]);
-  const texts = [defaults, ...(chart.values ?? []).map((file) => readOrEmpty(resolve(home, file)))];
+async function switchesOff(chart: KubernetesChart, path: string, place: Destination): Promise<string[]> {
+  const defaults = await (await rendererOf('helm', place.obtaining ?? {}))(['show', 'values', path]);
+  const texts = [defaults, ...(chart.values ?? []).map((file) => readOrEmpty(resolve(place.directory, file)))];
   const values = new Map(
     texts.flatMap((text) => leavesOf(orUndefined(() => parse(text, { merge: true, logLevel: 'silent' })))),
   );
@@ -103,8 +108,8 @@ function leavesOf(value: unknown, path: readonly string[] = []): [string, unknow
   return Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...path, key.replaceAll('.', '\\.')]));
 }
 
-function renderIfValid(chart: KubernetesChart, home: string): Promise<Rendered | undefined> {
-  return renderChart(chart, home).catch((error: unknown) => {
+function renderIfValid(chart: KubernetesChart, { directory, obtaining }: Destination): Promise<Rendered | undefined> {
+  return renderChart(chart, directory, obtaining?.signal).catch((error: unknown) => {
     if (!hasCode(error, 'USAGE')) throw error;
     return undefined;
   });

@@ -111,7 +111,7 @@ async function adoptWithChart(
   try {
     chart = await adoptChart(destination, flags, repository);
   } catch (ofChart) {
-    if (isNamed) throw ofChart;
+    if (isNamed || hasCode(ofChart, 'INTERRUPTED')) throw ofChart;
     return adopted({ ...wished, notes: [`The chart is left out: ${messageOf(ofChart)}`] }).catch((error: unknown) => {
       throw lacksApplication(error) ? ofChart : error;
     });

@@ -5,6 +5,7 @@ import { dirname, isAbsolute, relative, resolve } from 'node:path';
 import type { KubernetesChart } from '../../api/kubernetes.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { mask } from '../../basics/secrets/mask.ts';
+import type { ObtainOptions } from '../../tools/obtain.ts';
 import { BASE_URL_FORM, duplicateTargets, isBaseUrl } from '../inputs/manifest/targets.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
@@ -38,6 +39,8 @@ export interface Surroundings {
   readonly workingDirectory: string;
   /** The names of Gameday's own systems, which a user's system cannot have. */
   readonly takenNames: readonly string[];
+  /** The command's signal, and where the download of a tool shows its progress. */
+  readonly obtaining?: ObtainOptions;
 }
 
 export interface Destination extends Surroundings {

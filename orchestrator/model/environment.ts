@@ -100,9 +100,9 @@ export const VARIABLES: readonly Variable[] = [
     meaning: 'The base URL of a mirror of `https://dl.grafana.com`, from which Grafana is downloaded.',
   },
   {
-    names: ['GAMEDAY_HELM_MIRROR'],
+    names: ['GAMEDAY_HELM_MIRROR', 'GAMEDAY_KUBECTL_MIRROR'],
     group: 'tools',
-    meaning: 'The base URL of a mirror of `https://get.helm.sh`, from which Helm is downloaded.',
+    meaning: 'The same for `https://get.helm.sh` and `https://dl.k8s.io`, from which Helm and kubectl are downloaded.',
   },
   {
     names: ['GRAFANA_HOME'],

@@ -62,7 +62,8 @@ async function withManifest(context: Context, word: string): Promise<Context> {
   const systems = written.map(async (manifest) => {
     if (manifest.kubernetes === undefined) return manifest;
     const { withChartFiles } = await import('../../inputs/kubernetes/monitoring_files.ts');
-    return withChartFiles(manifest, written.home, directories.data, context.signals.signal);
+    const { withProgress } = await import('./obtain_tools.ts');
+    return withProgress(context, (obtaining) => withChartFiles(manifest, written.home, directories.data, obtaining));
   });
   const chosen = { ...context, systems, directories };
   const options = { folder: systems.scenarioFolder, listing: commandFor(chosen, 'list', '') };

@@ -4,13 +4,16 @@ import { createHome, type InitOptions, type Summary, type WhileRunning } from '.
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { columns } from '../../print/columns.ts';
 import { type Context, commandOn, MANIFEST, pathWord, print } from '../cli/context.ts';
+import { withProgress } from '../cli/obtain_tools.ts';
 
 export async function initCommand(context: Context, word: string, flags: InitOptions): Promise<ExitCode> {
   const { workingDirectory, systems, terminal } = context;
   // Most forms of the command start nothing, and need not load the engine.
   const trial: WhileRunning = async (file, work) => (await import('./trial.ts')).whileRunning(context, file, work);
   const surroundings = { workingDirectory, takenNames: systems.names() };
-  const home = await createHome(surroundings, word, flags, flags.trial === false ? undefined : trial);
+  const home = await withProgress(context, (obtaining) =>
+    createHome({ ...surroundings, obtaining }, word, flags, flags.trial === false ? undefined : trial),
+  );
   const { green, bold } = terminal.outColors;
   print(context, `${green('✔')} ${home.name}: created in ${pathWord(context, home.directory)}`);
   for (const path of home.paths) print(context, `  ${path}`);

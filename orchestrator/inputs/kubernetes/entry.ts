@@ -5,6 +5,7 @@ import type { KubernetesChart } from '../../../api/kubernetes.ts';
 import { GamedayError } from '../../model/error.ts';
 import { type KubernetesObject, type Named, ofKind } from '../../model/kubernetes.ts';
 import { type Rendered, sourceOf } from './render.ts';
+import { isApplication } from './roles.ts';
 import { workloadsBehind, workloadsOf } from './workloads.ts';
 
 export interface Entry {
@@ -34,6 +35,7 @@ export function entryOf(rendered: Rendered, chart: KubernetesChart): Entry | und
   // An earlier sign counts more than all later ones.
   const signs = (service: Named<Service>) => [
     behind(service).some((name) => chart.tested?.includes(name) ?? true),
+    workloadsBehind(service, workloads).some(({ object }) => isApplication(object)),
     routed.some(({ name }) => name === service.metadata.name),
     !sourceOf(rendered, service).includes('/charts/'),
     service.spec!.ports!.some((port) => !isForMetrics(port)),

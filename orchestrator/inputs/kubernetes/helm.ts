@@ -1,8 +1,9 @@
 /** Renders a Helm chart. */
 
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
+import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
 import { objectsIn, type SourcedObject } from './objects.ts';
@@ -14,8 +15,11 @@ const MONITORING_APIS = ['', '/ServiceMonitor', '/PodMonitor', '/PrometheusRule'
 );
 
 export async function releaseOf(helm: Renderer, path: string): Promise<string> {
-  const { name } = parse(await helm(['show', 'chart', path])) as { name: string };
-  return name.toLowerCase().replace(/[^a-z0-9-]+/g, '-');
+  const text = textOrEmpty(join(path, 'Chart.yaml')) || (await helm(['show', 'chart', path]));
+  const { name } = orUndefined(() => parse(text, { logLevel: 'silent' })) ?? {};
+  return String(name)
+    .toLowerCase()
+    .replace(/[^a-z0-9-]+/g, '-');
 }
 
 /** Returns what `helm install` would create, with its hooks. */

@@ -3,12 +3,13 @@
 import { dirname, join, relative } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
+import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { CHART_FOLDER, type DataDirectory, makeFolder } from '../../files/data_directory.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import type { KubernetesObject } from '../../model/kubernetes.ts';
 import { isRuleText } from '../rules/documents.ts';
 import { rulesYaml } from '../rules/file.ts';
-import { type Rendered, renderChart, sourceOf } from './render.ts';
+import { obtainRenderers, type Rendered, renderChart, sourceOf } from './render.ts';
 
 export interface MonitoringFile {
   readonly kind: 'rules' | 'dashboards';
@@ -68,10 +69,12 @@ export async function withChartFiles(
   manifest: SystemManifest,
   home: string,
   data: DataDirectory,
-  signal?: AbortSignal,
+  obtaining: ObtainOptions,
 ): Promise<SystemManifest> {
+  const { signal } = obtaining;
   const files = { ...manifest.files };
   try {
+    await obtainRenderers(manifest.kubernetes!, home, obtaining);
     const found = monitoringFiles(await renderChart(manifest.kubernetes!, home, signal));
     if (found.length > 0) data.make();
     for (const { kind, name, text } of found) {

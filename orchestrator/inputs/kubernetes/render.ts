@@ -3,6 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
+import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { readText } from '../../files/read_text.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { type KubernetesObject, templateOf } from '../../model/kubernetes.ts';
@@ -12,6 +13,7 @@ import { helmObjects, releaseOf } from './helm.ts';
 import { replaceImages } from './images.ts';
 import { manifestFiles, objectsIn, type SourcedObject } from './objects.ts';
 import { rendererOf } from './renderer.ts';
+import { isObserver } from './roles.ts';
 
 export interface Rendered {
   /** Helm's hooks are among them, except for its tests. */
@@ -64,6 +66,16 @@ export function isHelmChart(path: string): boolean {
   return /\.(tgz|tar\.gz)$/.test(path) || existsSync(join(path, 'Chart.yaml'));
 }
 
+function isKustomization(path: string): boolean {
+  return KUSTOMIZATIONS.some((name) => existsSync(join(path, name)));
+}
+
+/** Obtains the tools ahead of `renderChart`, which would do so without showing progress. */
+export async function obtainRenderers(chart: KubernetesChart, home: string, obtaining: ObtainOptions): Promise<void> {
+  if (pathsOf(chart, home).some(isHelmChart)) await rendererOf('helm', obtaining);
+  if (pathsOf(chart, home).some(isKustomization)) await rendererOf('kubectl', obtaining);
+}
+
 function pathsOf({ path }: KubernetesChart, home: string): string[] {
   return [path].flat().map((each) => resolve(home, each));
 }
@@ -74,7 +86,7 @@ async function render(chart: KubernetesChart, home: string, signal: AbortSignal 
   for (const path of pathsOf(chart, home)) {
     if (!existsSync(path)) throw new GamedayError('USAGE', `${path} does not exist`);
     if (isHelmChart(path)) {
-      const helm = await rendererOf('helm', signal);
+      const helm = await rendererOf('helm', { signal });
       release ??= await releaseOf(helm, path);
       const install = { ...chart, path, release, namespace: namespace ?? release };
       const objects = await helmObjects(helm, install, home);
@@ -83,8 +95,8 @@ async function render(chart: KubernetesChart, home: string, signal: AbortSignal 
       found.push(
         ...(namespace === install.namespace ? objects : await helmObjects(helm, { ...install, namespace }, home)),
       );
-    } else if (KUSTOMIZATIONS.some((name) => existsSync(join(path, name)))) {
-      const kubectl = await rendererOf('kubectl', signal);
+    } else if (isKustomization(path)) {
+      const kubectl = await rendererOf('kubectl', { signal });
       found.push(...objectsIn(await kubectl([...KUSTOMIZE, path]), relative(home, path) || '.'));
     } else found.push(...manifestFiles(path).flatMap((file) => objectsIn(readText(file), relative(home, file))));
   }
@@ -98,8 +110,9 @@ async function render(chart: KubernetesChart, home: string, signal: AbortSignal 
   };
 }
 
-/** Returns the namespace that most of the objects with pods name. */
+/** Returns the namespace that most of the objects with pods name. A Prometheus or a Grafana often lives in another. */
 function namespaceOf(found: readonly SourcedObject[]): string | undefined {
-  const named = found.flatMap(({ object }) => (templateOf(object) && object.metadata.namespace) || []);
+  const withPods = found.map(({ object }) => object).filter((object) => templateOf(object) && !isObserver(object));
+  const named = withPods.flatMap(({ metadata }) => metadata.namespace || []);
   return [...Map.groupBy(named, (name) => name)].sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }
