@@ -7,7 +7,6 @@ template:
     labels: { gameday/role: runner }
     annotations: { cluster-autoscaler.kubernetes.io/safe-to-evict: "false", karpenter.sh/do-not-disrupt: "true" }
   spec:
-    serviceAccountName: runner
     restartPolicy: Never
     enableServiceLinks: false
     terminationGracePeriodSeconds: 2
@@ -16,10 +15,12 @@ template:
       { runAsNonRoot: true, runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000, seccompProfile: { type: RuntimeDefault } }
     containers:
       - name: main
+        # This stands for `--image`, or else for the stock images of Node, k6 and Prometheus.
         image: gameday
-        command: [node, orchestrator/backends/kubernetes/pods/runner_main.ts, /work]
+        workingDir: /work
         env:
           - { name: HOME, value: /work }
+          - { name: NODE_OPTIONS, value: --no-warnings }
           # A pod that comes back has a new address.
           - { name: K6_DNS, value: ttl=1s }
           # Node looks up names on half of these threads, and asks all pods at once whether they are ready.
@@ -29,29 +30,24 @@ template:
           { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
         resources: { requests: { cpu: 250m, memory: 512Mi }, limits: { memory: 6Gi } }
         volumeMounts: [{ name: work, mountPath: /work }, { name: tmp, mountPath: /tmp }]
-    volumes:
-      - { name: tmp, emptyDir: {} }
-      - name: work
-        ephemeral:
-          volumeClaimTemplate: { spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 5Gi } } } }
+    volumes: [{ name: tmp, emptyDir: {} }, { name: work, emptyDir: {} }]
 ---
 apiVersion: v1
 kind: ServiceAccount
-metadata: { name: runner }
+metadata: { name: gameday-runner }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
-metadata: { name: runner }
+metadata: { name: gameday-runner }
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete] }
   - { apiGroups: [""], resources: [pods/log], verbs: [get] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [create, get] }
-  - { apiGroups: [apps], resources: [statefulsets], verbs: [get, list, watch, patch] }
-  # A run without faults of the network leaves this out.
-  - { apiGroups: [chaos-mesh.org], resources: [networkchaos], verbs: [get, list, watch, create, delete] }
+  - { apiGroups: [""], resources: [services, events], verbs: [list, watch] }
+  - { apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list, watch, deletecollection] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
-metadata: { name: runner }
-roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: runner }
-subjects: [{ kind: ServiceAccount, name: runner }]
+metadata: { name: gameday-runner }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: gameday-runner }
+subjects: [{ kind: ServiceAccount, name: gameday-runner }]

@@ -5,4 +5,9 @@ patches:
   - target: { kind: PodTemplate }
     patch: |
       - { op: replace, path: /template/spec/containers/0/resources, value: { requests: { cpu: 4, memory: 16Gi }, limits: { memory: 16Gi } } }
-      - { op: replace, path: /template/spec/volumes/1/ephemeral/volumeClaimTemplate/spec/resources/requests/storage, value: 100Gi }
+      - op: replace
+        path: /template/spec/volumes/1
+        value:
+          name: work
+          ephemeral:
+            volumeClaimTemplate: { spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 100Gi } } } }

@@ -16,7 +16,6 @@ spec:
     spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
-      terminationGracePeriodSeconds: 10
       # Full names are looked up as they are.
       dnsConfig: { options: [{ name: ndots, value: "2" }] }
       securityContext:

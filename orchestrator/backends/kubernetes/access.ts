@@ -1,13 +1,13 @@
 /** Checks before a run creates anything: the cluster answers, has what the scenario needs, and grants this user the rights. */
 
+import type { Role } from 'kubernetes-types/rbac/v1.d.ts';
 import semver from 'semver';
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/error.ts';
+import type { KubernetesObject } from '../../model/kubernetes.ts';
+import { resourceOf } from './copy/kinds.ts';
 import { type Kubectl, listOf } from './kubectl.ts';
-import { CHAOS_MESH } from './network_chaos.ts';
-import { RESOURCES } from './objects.ts';
-import type { KubernetesObject, Role } from './types.ts';
 
 /** The first version with stable scheduling gates, which keep a killed node from starting again. */
 const VERSION_MIN = '1.30';
@@ -58,14 +58,6 @@ export async function serverVersion(kubectl: Kubectl, signal: AbortSignal): Prom
   return gitVersion;
 }
 
-export async function requireChaosMesh(kubectl: Kubectl, signal: AbortSignal): Promise<void> {
-  if (!(await kubectl.run(['api-versions'], { signal })).split('\n').includes(`${CHAOS_MESH}/v1alpha1`))
-    throw new GamedayError(
-      'KUBERNETES',
-      'the scenario has network faults, but the cluster has no Chaos Mesh: install it as docs/reference/kubernetes.md shows',
-    );
-}
-
 /** A verb, and a resource written as `resource.group` or `resource/subresource`. */
 type Right = readonly [verb: string, resource: string];
 
@@ -73,16 +65,13 @@ type Right = readonly [verb: string, resource: string];
 function rightsFor(objects: readonly KubernetesObject[], makesNamespace: boolean): Right[] {
   const each = (verbs: readonly string[], resources: readonly string[]) =>
     verbs.flatMap((verb) => resources.map((resource): Right => [verb, resource]));
-  const granted = objects.flatMap((object) => (object.kind === 'Role' ? (object as Role).rules : []));
+  const granted = objects.flatMap((object) => (object.kind === 'Role' ? ((object as Role).rules ?? []) : []));
   const rights = [
     ...each(['create', 'get', 'list', 'delete'], makesNamespace ? ['namespaces'] : []),
-    ...each(
-      ['create', 'get', 'list', 'delete'],
-      objects.map(({ kind }) => RESOURCES[kind]!),
-    ),
+    ...each(['create', 'get', 'list', 'delete'], objects.map(resourceOf)),
     ...each(['list', 'delete'], ['persistentvolumeclaims']),
     ...each(['list'], ['events']),
-    ...granted.flatMap(({ apiGroups, resources, verbs }) =>
+    ...granted.flatMap(({ apiGroups = [], resources = [], verbs }) =>
       each(
         verbs,
         apiGroups.flatMap((group) => resources.map((resource) => (group === '' ? resource : `${resource}.${group}`))),
@@ -123,6 +112,6 @@ export async function requireRights(
   );
   throw new GamedayError(
     'KUBERNETES',
-    `you are missing permissions in the namespace ${kubectl.namespace}: ask for the ones below. The role \`admin\` has all except those for Chaos Mesh\n${lines.join('\n')}`,
+    `you are missing permissions in the namespace ${kubectl.namespace}: ask for the ones below. The role \`admin\` has all\n${lines.join('\n')}`,
   );
 }

@@ -6,23 +6,26 @@ import { duration } from '../../model/flag_values.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Backend } from '../../run/index.ts';
 import { imageOf, imageOption, type KubernetesFlags, namespaceOption, overlayName } from './flags.ts';
-import { conflictOfFaults, conflictOfNames, overlayMistake } from './limits.ts';
-import { inPods } from './manifest.ts';
+import { conflictOfNames, overlayMistake, targetMistake } from './limits.ts';
+import { withPods } from './overlay.ts';
 
 const PODS_MAX = 1000;
 export const kubernetes: Backend<KubernetesFlags> = {
   name: 'kubernetes',
-  description: 'Deploys the nodes as pods. Chaos Mesh injects network faults.',
+  description: "Deploys a sealed copy of the manifest's `kubernetes`, or of a kustomization, to a new namespace.",
   abilities: {
     ...REAL_MEMBERS,
     ...each(['logs', 'freshClusters', 'faultEndpoints', 'clients', 'drop', 'delay', 'loss', 'rate'], true),
     local: 'the load and Prometheus run in a pod of the cluster: use the processes or compose backend',
     sidecars: 'the containers of a pod stop and start together: name the node, or use the processes backend',
     parameters: 'the overlay says how the pods start: set it there',
-    ...each(['versions', 'checkouts'], 'all pods run one image: use the processes backend'),
+    ...each(
+      ['versions', 'checkouts'],
+      'the chart says which images the pods run: use the processes or compose backend',
+    ),
     adoption: 'the runner pod finishes the run by itself: copy its results, and use `gameday recheck`',
     newAddresses: 'Kubernetes decides which address a pod has: use `kill`, or the compose backend',
-    newMembers: 'a StatefulSet decides which pods there are: use `kill`, or the processes backend',
+    newMembers: 'the workloads decide which pods there are: use `kill`, or the processes backend',
     files:
       'Kubernetes owns the volumes, and immediately restarts a node that exits: use `kill`, or the processes backend',
     ...each(
@@ -30,18 +33,19 @@ export const kubernetes: Backend<KubernetesFlags> = {
       'the Kubernetes cluster owns the disks: use the processes backend, or a fault that the manifest lists in `nodeFaults.kinds`',
     ),
     calls: 'Kubernetes starts the programs, so Gameday does not see their system calls: use the processes backend',
-    reset: 'Chaos Mesh cannot reset connections: use `partition`',
+    reset: 'the filters between pods cannot reset connections: use `partition`',
     stall: 'there is no proxy between pods: use `packet_loss`, which this fault imitates',
   },
   flags: {
     heading: 'On Kubernetes:',
+    choosing: ['--context'],
     options: () => [
       new Option('--context <name>', 'kubectl context; the current context is never used'),
       namespaceOption('Namespace, which must be empty (default: a new one)'),
       imageOption(),
       new Option(
         '--overlay <folder>',
-        'Kustomization to deploy: a folder, or 150, 1k, 5k, 10k (default: by system and size)',
+        "Chart, kustomization or manifests to deploy, or 150, 1k, 5k, 10k (default: the manifest's)",
       ),
       new Option('--start-timeout <time>', 'How long to wait for machines and pods (default: 15m)').argParser(duration),
     ],
@@ -51,13 +55,13 @@ export const kubernetes: Backend<KubernetesFlags> = {
       startTimeout: flags.startTimeout === undefined ? undefined : durationLiteral(flags.startTimeout),
     }),
   },
-  manifest: inPods,
+  isAskedForBy: ({ kubernetes, start, compose, elsewhere }) =>
+    kubernetes !== undefined && !(start ?? compose ?? elsewhere),
+  manifest: (manifest, { overlay }, home) => withPods(manifest, overlay, home),
   // A cluster is large enough for the scenarios that are written for the simulator.
   scenarioOptions: () => ({ simulator: false, processesMax: PODS_MAX }),
   refusal: (loaded, flags, host) =>
-    conflictOfFaults(loaded.scenario) ??
-    conflictOfNames(loaded.manifest) ??
-    overlayMistake(loaded, flags.overlay, host),
+    targetMistake(loaded) ?? conflictOfNames(loaded.manifest) ?? overlayMistake(loaded, flags, host),
   // These are imported late, because they need the package `tar`.
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),
   cleanUp: async (run, host) => (await import('./connection.ts')).removeLeft(run, host),

@@ -3,18 +3,17 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { messageOf } from '../../../basics/message_of.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
+import type { KubernetesObject } from '../../model/kubernetes.ts';
 import type { KubernetesRecord } from '../../model/record.ts';
 import { shellWord } from '../../model/shell_word.ts';
+import { resourceOf } from './copy/kinds.ts';
 import type { Kubectl } from './kubectl.ts';
-import { CHAOS_MESH } from './network_chaos.ts';
-import { RESOURCES } from './objects.ts';
-import { type KubernetesObject, RUN_LABEL } from './types.ts';
+import { RUN_LABEL } from './types.ts';
 
 /** The name of the ConfigMap that locks the namespace. Only one run can create it. */
 const LOCK = 'gameday-run';
 const RUN_ID = 'gameday/run-id';
 const CLEAN_UP = 'gameday/clean-up';
-const CHAOS = `networkchaos.${CHAOS_MESH}`;
 const IN_USE = 'pods,services,statefulsets.apps,persistentvolumeclaims';
 const POLL_MS = 1000;
 const NAMES_SHOWN = 5;
@@ -25,7 +24,6 @@ export interface ClaimOptions {
   readonly mark: string;
   /** The objects that the run will create. */
   readonly objects: readonly KubernetesObject[];
-  readonly withChaosMesh: boolean;
   /** Whether the run creates the namespace, and therefore deletes it. */
   readonly isNew: boolean;
 }
@@ -88,7 +86,7 @@ export class Claim {
         'KUBERNETES',
         `${inUse} by the run ${annotations[RUN_ID]}: wait for it, or name another one. If it was killed, remove it: ${annotations[CLEAN_UP]}`,
       );
-    const names = this.#options.objects.map(({ kind, metadata }) => `${RESOURCES[kind]}/${metadata.name}`);
+    const names = this.#options.objects.map((object) => `${resourceOf(object)}/${object.metadata.name}`);
     const namesOf = async (words: readonly string[]) =>
       (await kubectl.run(['get', ...words, '--ignore-not-found', '--output=name'], { signal })).split('\n');
     const found = [...new Set([...(await namesOf([IN_USE])), ...(await namesOf(names))])].filter(Boolean);
@@ -108,7 +106,7 @@ export class Claim {
     const { namespace } = this.#kubectl;
     const labels = { [RUN_LABEL]: mark };
     const annotations = { [RUN_ID]: runId, [CLEAN_UP]: this.cleanUp };
-    const restricted = { ...labels, 'pod-security.kubernetes.io/enforce': 'restricted' };
+    const restricted = labels;
     try {
       if (isNew)
         await this.#kubectl.create([
@@ -136,12 +134,8 @@ export class Claim {
 
   /** The arguments of `kubectl get` and `kubectl delete` that select the run's objects. */
   #selection(): string[] {
-    const { objects, withChaosMesh, mark } = this.#options;
-    const kinds = [...objects.map(({ kind }) => kind).reverse(), 'PersistentVolumeClaim', 'ConfigMap'];
-    const resources = new Set([
-      ...(withChaosMesh ? [CHAOS] : []),
-      ...kinds.map((kind) => RESOURCES[kind]!.split('.')[0]!),
-    ]);
+    const { objects, mark } = this.#options;
+    const resources = new Set([...objects.map(resourceOf).reverse(), 'pods', 'persistentvolumeclaims', 'configmaps']);
     return [[...resources].join(','), `--selector=${RUN_LABEL}=${mark}`];
   }
 }

@@ -9,7 +9,7 @@ import { requireContext, serverVersion } from './access.ts';
 import { removeOwned } from './claim.ts';
 import { imageOf, type KubernetesFlags } from './flags.ts';
 import { Kubectl } from './kubectl.ts';
-import { buildOverlay, chooseOverlay } from './overlay.ts';
+import { overlayOf } from './overlay.ts';
 import { kubernetesSource } from './run.ts';
 
 /** The default is long, because an autoscaler needs minutes to add a hundred machines. */
@@ -27,9 +27,7 @@ export async function prepareRun(loaded: LoadedScenario, flags: KubernetesFlags,
     image: imageOf(flags, host),
     startTimeoutMs: flags.startTimeout ?? START_TIMEOUT_MS,
   };
-  const folder = chooseOverlay(loaded, flags.overlay, host.workingDirectory);
-  const objects = await buildOverlay(kubectl, host.root, folder, signal);
-  return kubernetesSource(loaded, destination, { folder, objects });
+  return kubernetesSource(loaded, destination, await overlayOf(loaded, flags.overlay, host));
 }
 
 export async function removeLeft({ directory, record }: StoredRun, host: Host): Promise<string | undefined> {

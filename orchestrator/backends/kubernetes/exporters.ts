@@ -1,6 +1,8 @@
 /** Leads the exporters of a system's pods to the runner, which has the run's intake. */
 
 import { posix } from 'node:path';
+import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import type { SystemManifest } from '../../../api/system.ts';
 import {
   DEFAULT_ENDPOINT,
   intervalAtHomeMs,
@@ -9,22 +11,22 @@ import {
   leadVariables,
   sendsOnlyTraces,
 } from '../../inputs/telemetry/variables.ts';
+import { groupsOf } from '../../model/groups.ts';
+import { type KubernetesObject, type PodTemplate, templateOf } from '../../model/kubernetes.ts';
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { leadCollectorCommand } from '../collector_command.ts';
-import { type Container, type KubernetesObject, type PodSpec, type PodTemplate, ROLE_LABEL, RUNNER } from './types.ts';
+import { ROLE_LABEL, RUNNER } from './types.ts';
 
 export const INTAKE_PORT = 4318;
 const SERVICE = 'gameday-intake';
 const INTAKE = `http://${SERVICE}:${INTAKE_PORT}`;
-const OF_RUNNER = { [ROLE_LABEL]: RUNNER };
-const PORTS = [{ port: INTAKE_PORT, protocol: 'TCP' }];
 /** Stands for a value that only the cluster knows, such as the address of a machine with the team's agent. */
 const UNKNOWN = 'unknown';
 
 interface Other extends KubernetesObject {
   data?: Record<string, string>;
   stringData?: Record<string, string>;
-  spec?: { selector?: object; policyTypes?: string[]; ingress?: object[]; egress?: object[] };
+  spec?: { selector?: object; ports?: object[] };
 }
 
 export interface LedPods {
@@ -35,15 +37,13 @@ export interface LedPods {
   readonly intervalsMs: number[];
 }
 
-/**
- * Changes the objects, and adds the service of the intake to them.
- * @param scraped the ports that the run may scrape
- */
-export function leadPods(
-  objects: Other[],
-  pods: readonly (PodTemplate & { readonly name: string })[],
-  scraped: readonly number[],
-): LedPods {
+/** Changes the objects, and adds the service of the intake to them. */
+export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
+  const scraped = groupsOf(manifest).flatMap((group) => group.ports.map(({ first }) => first));
+  const pods = objects.flatMap((object) => {
+    const template = templateOf(object);
+    return template ? { ...template, name: object.metadata.name } : [];
+  });
   const all: LedPods = { notes: [], warnings: [], intervalsMs: [] };
   const isService = ({ host }: HostPort) => serviceAt(host, objects) !== undefined;
   const destinationOf = (address: HostPort) =>
@@ -74,7 +74,8 @@ export function leadPods(
     for (const key of ['notes', 'warnings'] as const) all[key].push(...led[key].map((text) => `${pod.name} ${text}`));
   }
   all.notes.push(...leadFiles(objects, isService));
-  openWay(objects);
+  const spec = { selector: { [ROLE_LABEL]: RUNNER }, ports: [{ port: INTAKE_PORT }] };
+  objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec });
   return all;
 }
 
@@ -82,27 +83,14 @@ export function leadPods(
 function leadFiles(objects: readonly Other[], isService: (address: HostPort) => boolean): string[] {
   const stays = (address: HostPort) => isService(address) || isLoopbackName(address.host);
   const notes: string[] = [];
-  for (const { data = {} } of objects.filter(({ kind }) => kind === 'ConfigMap'))
-    for (const [file, old] of Object.entries(data)) {
+  for (const { data } of objects.filter(({ kind }) => kind === 'ConfigMap'))
+    for (const [file, old] of Object.entries(data ?? {})) {
       if (!old.includes('\n') || old.includes('pipelines:')) continue;
       const { text, hosts } = leadText(old, { intake: INTAKE, stays });
-      data[file] = text;
+      data![file] = text;
       notes.push(...hosts.map((host) => `${file} points to the run instead of ${host}`));
     }
   return notes;
-}
-
-/** A new policy would cut off pods that have none, so the existing ones get a further rule. */
-function openWay(objects: Other[]): void {
-  for (const { kind, metadata, spec } of objects) {
-    if (kind !== 'NetworkPolicy' || spec === undefined) continue;
-    if (metadata.name === RUNNER)
-      spec.ingress = [...(spec.ingress ?? []), { from: [{ podSelector: {} }], ports: PORTS }];
-    if (spec.policyTypes?.includes('Egress') ?? spec.egress?.length)
-      spec.egress = [...(spec.egress ?? []), { to: [{ podSelector: { matchLabels: OF_RUNNER } }], ports: PORTS }];
-  }
-  const spec = { selector: OF_RUNNER, ports: PORTS };
-  objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec });
 }
 
 /** Finds `collector` and `collector-0.collector`. A name with a namespace is that of the team's real service. */
@@ -118,27 +106,30 @@ function selects(service: Other | undefined, { metadata }: PodTemplate): boolean
 
 function dataOf(objects: readonly Other[], configMap?: string, secret?: string): Record<string, string> {
   const [kind, name] = secret === undefined ? ['ConfigMap', configMap] : ['Secret', secret];
-  const { data = {}, stringData } = objects.find((each) => each.kind === kind && each.metadata.name === name) ?? {};
+  const { data, stringData } = objects.find((each) => each.kind === kind && each.metadata.name === name) ?? {};
   const decoded = (value: string) => (secret === undefined ? value : Buffer.from(value, 'base64').toString());
-  return { ...Object.fromEntries(Object.entries(data).map(([key, value]) => [key, decoded(value)])), ...stringData };
+  return {
+    ...Object.fromEntries(Object.entries(data ?? {}).map(([key, value]) => [key, decoded(value)])),
+    ...stringData,
+  };
 }
 
-function environmentOf({ envFrom = [], env = [] }: Container, objects: readonly Other[]): Record<string, string> {
+function environmentOf({ envFrom, env }: Container, objects: readonly Other[]): Record<string, string> {
   const environment: Record<string, string> = {};
-  for (const { prefix = '', configMapRef, secretRef } of envFrom)
+  for (const { prefix = '', configMapRef, secretRef } of envFrom ?? [])
     for (const [name, value] of Object.entries(dataOf(objects, configMapRef?.name, secretRef?.name)))
       environment[prefix + name] = value;
-  for (const { name, value = '', valueFrom } of env) {
+  for (const { name, value, valueFrom } of env ?? []) {
     const { configMapKeyRef: map, secretKeyRef: secret } = valueFrom ?? {};
     environment[name] = valueFrom
       ? (dataOf(objects, map?.name, secret?.name)[(map ?? secret)?.key ?? ''] ?? UNKNOWN)
-      : value.replaceAll(/\$\((\w+)\)/g, (_, other: string) => environment[other] ?? UNKNOWN);
+      : String(value ?? '').replaceAll(/\$\((\w+)\)/g, (_, other: string) => environment[other] ?? UNKNOWN);
   }
   return environment;
 }
 
-function mountedText(path: string, { volumeMounts = [] }: Container, pod: PodSpec, objects: readonly Other[]) {
-  const texts = volumeMounts.map(({ name, mountPath, subPath = '' }) => {
+function mountedText(path: string, { volumeMounts }: Container, pod: PodSpec, objects: readonly Other[]) {
+  const texts = (volumeMounts ?? []).map(({ name, mountPath, subPath = '' }) => {
     const { configMap, secret } = pod.volumes?.find((volume) => volume.name === name) ?? {};
     const file = posix.join(subPath, posix.relative(mountPath, path));
     const key = (configMap ?? secret)?.items?.find((item) => item.path === file)?.key ?? file;

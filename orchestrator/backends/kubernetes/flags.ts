@@ -25,7 +25,10 @@ export function overlayName({ overlay }: KubernetesFlags, { workingDirectory }: 
 }
 
 export function imageOption(): Option {
-  return new Option('--image <image>', 'Image of deploy/Dockerfile (default: $GAMEDAY_IMAGE)');
+  return new Option(
+    '--image <image>',
+    'Image of deploy/Dockerfile, which only the four systems need (default: $GAMEDAY_IMAGE)',
+  );
 }
 
 export function namespaceOption(description: string): Option {

@@ -6,7 +6,7 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { KubernetesObject } from './types.ts';
+import type { KubernetesObject } from '../../model/kubernetes.ts';
 
 export interface CallOptions {
   /** Written to kubectl's stdin. */

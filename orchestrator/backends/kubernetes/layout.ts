@@ -16,7 +16,7 @@ export function sizeOf(scenario: Scenario): Size {
 }
 
 /** The nodes at the top of a manifest have the system's name. */
-function setOf(manifest: SystemManifest, group: string): string {
+export function setOf(manifest: SystemManifest, group: string): string {
   return group === NODE_GROUP ? manifest.name : group;
 }
 

@@ -1,30 +1,32 @@
-/** The limits that pods and Chaos Mesh put on a scenario. */
+/** The limits that pods put on a scenario. */
 
 import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { locate } from '../../../tools/locate.ts';
-import { thisMachine } from '../../../tools/surroundings.ts';
+import { workloadsOf } from '../../inputs/kubernetes/workloads.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
-import { plannedWindows } from '../../inputs/scenario/planned_faults.ts';
-import { FAULTS } from '../../model/fault_kinds.ts';
 import { groupsOf, NODE_GROUP } from '../../model/groups.ts';
-import type { FaultPlan, Scenario } from '../../model/scenario.ts';
+import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
 import type { Host } from '../../run/index.ts';
-import { Kubectl } from './kubectl.ts';
+import type { KubernetesFlags } from './flags.ts';
 import { sizeOf } from './layout.ts';
-import { isNetworkChaos } from './network_chaos.ts';
-import { fittedObjects } from './objects.ts';
-import { buildOverlay, chooseOverlay } from './overlay.ts';
+import type { WithChart } from './manifest.ts';
+import { runCopy } from './objects.ts';
+import { overlayOf } from './overlay.ts';
+import { SIGNAL_FAULTS, struckWorkloads } from './sidecar.ts';
+import { slotsOf } from './slots.ts';
+import { GAMEDAY } from './types.ts';
 
-/** The reason why the kustomization cannot be deployed. It is built only if kubectl is at hand. */
-export async function overlayMistake(loaded: LoadedScenario, word: string | undefined, host: Host) {
+/** The reason why no copy of the overlay can be made. */
+export async function overlayMistake(loaded: LoadedScenario, { overlay, namespace }: KubernetesFlags, host: Host) {
   try {
-    const folder = chooseOverlay(loaded, word, host.workingDirectory);
-    const { tool } = await locate('kubectl', thisMachine());
-    if (tool === undefined) return undefined;
-    // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
-    const objects = await buildOverlay(new Kubectl(tool.path, 'no context', ''), host.root, folder, host.signal);
-    return void fittedObjects(objects, { manifest: loaded.manifest, size: sizeOf(loaded.scenario), operations: 0 });
+    const settings = {
+      namespace: GAMEDAY,
+      mark: GAMEDAY,
+      image: GAMEDAY,
+      secrets: {},
+      isPrepared: namespace !== undefined,
+    };
+    return void runCopy(await overlayOf(loaded, overlay, host), loaded, settings);
   } catch (error) {
     host.signal.throwIfAborted();
     return messageOf(error);
@@ -39,23 +41,19 @@ export function conflictOfNames(manifest: SystemManifest): string | undefined {
     : undefined;
 }
 
-/** The reason why two of the scenario's faults cannot overlap on Kubernetes, if they do. */
-export function conflictOfFaults({ faults }: Scenario): string | undefined {
-  for (const network of faults.filter(({ kind }) => isNetworkChaos(kind))) {
-    const deletion = faults.find((other) => FAULTS[other.kind].restartsNode && endsDuring(other, network));
-    if (deletion !== undefined)
-      return `after "${deletion.name}" a new pod starts during "${network.name}", which Chaos Mesh would not apply to it: move them apart`;
+/** The reason why a fault cannot strike the pods that it names, if it cannot. */
+export function targetMistake({ scenario, manifest }: LoadedScenario): string | undefined {
+  const { chart, kubernetes }: WithChart = manifest;
+  if (chart === undefined) return undefined;
+  const slots = slotsOf(manifest, sizeOf(scenario), '');
+  for (const { name, template, object } of workloadsOf(chart.objects, kubernetes!.operated)) {
+    if (
+      template === undefined &&
+      struckWorkloads(scenario, [...SIGNAL_FAULTS, ...NAMESPACE_FAULTS], slots).includes(name)
+    )
+      return `an operator makes the pods of ${name}, so Gameday cannot signal them or filter their packets: use \`restart\``;
+    if (object.kind === 'Pod' && struckWorkloads(scenario, ['restart'], slots).includes(name))
+      return `${name} is a single Pod, which nothing replaces after a restart: use \`kill\``;
   }
   return undefined;
-}
-
-function endsDuring(one: FaultPlan, other: FaultPlan): boolean {
-  const ends = plannedWindows(one).map(({ atMs, healAfterMs }) => atMs + healAfterMs);
-  return plannedWindows(other).some(({ atMs, healAfterMs }) =>
-    ends.some((end) => atMs <= end && end < atMs + healAfterMs),
-  );
-}
-
-export function needsChaosMesh({ faults }: Scenario): boolean {
-  return faults.some(({ kind }) => isNetworkChaos(kind));
 }

@@ -1,6 +1,15 @@
 /** Explains why pods do not run, from their status and the cluster's events. */
+import type { Job } from 'kubernetes-types/batch/v1.d.ts';
+import type {
+  ContainerStateTerminated,
+  ContainerStatus,
+  Event,
+  Node as Machine,
+  Pod,
+} from 'kubernetes-types/core/v1.d.ts';
+import { isReady, type Named } from '../../model/kubernetes.ts';
 import { causeIn } from '../../programs/process/log_cause.ts';
-import { type ClusterEvent, type ContainerStatus, type Ending, isReady, type Machine, type Pod } from './types.ts';
+import { STOCK_IMAGES } from './stock_images.ts';
 
 export interface Obstacle {
   /** The problem and its remedy. The text is the same for all affected pods. */
@@ -11,8 +20,11 @@ export interface Obstacle {
   readonly isFinal: boolean;
 }
 
-/** The restarts after which a container counts as broken. A node may exit once because it started before a service that it needs. */
-const RESTARTS_MAX = 2;
+/**
+ * The restarts after which a container counts as broken. It may exit because it started before a service that it needs, so it
+ * gets more of them while other pods are still starting. The kubelet takes about five minutes for the larger number.
+ */
+const RESTARTS_MAX = { alone: 2, besideOthers: 6 };
 const REGISTRY_BUSY =
   /QPS exceeded|toomanyrequests|Too Many Requests|Service Unavailable|Bad Gateway|connection reset|unexpected EOF/i;
 
@@ -35,7 +47,7 @@ const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
   ],
   [
     /node affinity\/selector/,
-    'no machine has the labels that the overlay asks for: wait for the autoscaler, or add a pool with gameday/pool=nodes',
+    'no machine has the labels that a pod asks for: wait for the autoscaler, or change its nodeSelector',
   ],
   [
     /untolerated taint/,
@@ -46,17 +58,18 @@ const UNSCHEDULABLE: readonly (readonly [RegExp, string])[] = [
 
 /** The distinct obstacles. `events` are those about the run's objects. */
 export function obstaclesOf(
-  pods: readonly Pod[],
-  events: readonly ClusterEvent[],
-  machines: readonly Machine[] = [],
+  pods: readonly Named<Pod>[],
+  events: readonly Event[],
+  machines: readonly Named<Machine>[] = [],
 ): Obstacle[] {
-  const waiting = pods.filter((pod) => !isReady(pod));
+  const waiting = pods.filter((pod) => !isReady(pod) && pod.status?.phase !== 'Succeeded');
   const pulled = new Set(
-    pods.flatMap(({ spec, status }) => (status.phase === 'Running' ? spec.containers.map(({ image }) => image) : [])),
+    pods.flatMap(({ spec, status }) => (status?.phase === 'Running' ? spec!.containers.map(({ image }) => image) : [])),
   );
+  const others = { pulled, settledAt: settledAt(pods, waiting) };
   const all = [
     ...machines.flatMap(machineObstacles),
-    ...waiting.flatMap((pod) => podObstacle(pod, pulled) ?? []),
+    ...waiting.flatMap((pod) => podObstacle(pod, others) ?? []),
     ...events.flatMap((event) => eventObstacle(event, waiting) ?? []),
   ];
   return all.filter((obstacle, place) => all.findIndex(({ text }) => text === obstacle.text) === place);
@@ -68,15 +81,52 @@ export function refusal(message: string): Obstacle | undefined {
   if (/exceeded quota/.test(message)) return final("the namespace's quota is too small: raise it, or run fewer nodes");
   if (/failed quota/.test(message))
     return final(
-      "the namespace's quota requires a limit that the pods do not have: add it in an overlay, or by a LimitRange",
+      "the namespace's quota requires a limit that the pods do not have: add it to them, or by a LimitRange",
     );
   if (/violates PodSecurity/.test(message))
     return final("a pod asks for more than the namespace's security level allows: change its securityContext");
   return undefined;
 }
 
-function machineObstacles({ metadata, status }: Machine): Obstacle[] {
-  return status.conditions
+/** Explains a Job that has given up. */
+export function jobObstacle({ metadata, status }: Named<Job>, pods: readonly Named<Pod>[]): Obstacle | undefined {
+  const failure = status?.conditions?.find((each) => each.type === 'Failed' && each.status === 'True');
+  const own = pods.filter((pod) => pod.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid));
+  const ending = own
+    .flatMap(containersOf)
+    .map(endingOf)
+    .findLast((each) => each?.exitCode);
+  const detail = ending ? `it ${endingText(ending)}` : String(failure?.message);
+  return (
+    failure && { text: `the Job ${metadata.name} has failed: see logs/pods.log of the run`, detail, isFinal: true }
+  );
+}
+
+/** What the pods have in common. */
+interface Others {
+  /** The images that some pod already runs. */
+  readonly pulled: ReadonlySet<string | undefined>;
+  /** When the last pod got ready or completed, in epoch milliseconds. Infinite while one that has not crashed is starting. */
+  readonly settledAt: number;
+}
+
+function settledAt(pods: readonly Pod[], waiting: readonly Pod[]): number {
+  if (waiting.some((pod) => !containersOf(pod).some((each) => endingOf(each)?.exitCode)))
+    return Number.POSITIVE_INFINITY;
+  const conditions = pods.filter((pod) => !waiting.includes(pod)).flatMap(({ status }) => status?.conditions ?? []);
+  return Math.max(0, ...conditions.map(({ lastTransitionTime = '' }) => Date.parse(lastTransitionTime) || 0));
+}
+
+function containersOf({ status }: Pod): ContainerStatus[] {
+  return [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+}
+
+function endingOf({ state, lastState }: ContainerStatus): ContainerStateTerminated | undefined {
+  return state?.terminated ?? lastState?.terminated;
+}
+
+function machineObstacles({ metadata, status }: Named<Machine>): Obstacle[] {
+  return (status?.conditions ?? [])
     .filter(({ type, status }) => status === 'True' && type in PRESSURES)
     .map(({ type, message }) => ({
       text: `a machine is short of ${PRESSURES[type]}, and may refuse or evict pods: free some, or add a machine`,
@@ -85,69 +135,71 @@ function machineObstacles({ metadata, status }: Machine): Obstacle[] {
     }));
 }
 
-/** The obstacle of one pod, if any. `pulled` has the images that some pod already runs. */
-function podObstacle({ metadata: { name }, status }: Pod, pulled: ReadonlySet<string>): Obstacle | undefined {
-  if (status.reason === 'Evicted')
+function podObstacle(pod: Named<Pod>, others: Others): Obstacle | undefined {
+  const { metadata, status } = pod;
+  if (status?.reason === 'Evicted')
     return {
       text: 'a machine is under pressure, and has evicted a pod: add memory or disk space',
-      detail: `${name}: ${status.message}`,
+      detail: `${metadata.name}: ${status.message}`,
       isFinal: false,
     };
-  const { message } = status.conditions?.find(({ reason }) => reason === 'Unschedulable') ?? {};
+  const { message } = status?.conditions?.find(({ reason }) => reason === 'Unschedulable') ?? {};
   if (message !== undefined) {
     const [, text] = UNSCHEDULABLE.find(([pattern]) => pattern.test(message))!;
     return {
       text,
-      detail: `${name}: ${message.replace(/ (no new claims to deallocate, )?preemption: .*/s, '')}`,
+      detail: `${metadata.name}: ${message.replace(/ (no new claims to deallocate, )?preemption: .*/s, '')}`,
       isFinal: false,
     };
   }
-  const containers = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])];
-  return containers.map((container) => containerObstacle(name, container, status.phase, pulled)).find(Boolean);
+  return containersOf(pod)
+    .map((container) => imageObstacle(pod, container, others) ?? exitObstacle(pod, container, others))
+    .find(Boolean);
 }
 
-function containerObstacle(
-  pod: string,
-  { image, state, lastState, restartCount }: ContainerStatus,
-  phase: string,
-  pulled: ReadonlySet<string>,
-): Obstacle | undefined {
-  const { reason = '', message = '' } = state.waiting ?? {};
-  const detail = `${pod}: ${message}`;
-  if (/^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/.test(reason))
-    return pulled.has(image) || REGISTRY_BUSY.test(message)
-      ? { text: `a machine has not pulled the image ${image} yet, and is retrying`, detail, isFinal: false }
-      : {
-          text: `the image ${image} cannot be pulled: check its name, push it, and let the cluster read its registry`,
-          detail,
-          isFinal: true,
-        };
+function imageObstacle({ metadata }: Named<Pod>, { image, state }: ContainerStatus, { pulled }: Others) {
+  const { reason = '', message = '' } = state?.waiting ?? {};
+  const detail = `${metadata.name}: ${message}`;
   if (/^CreateContainer(Config)?Error$/.test(reason))
-    return { text: `a container of ${image} cannot be created: check the overlay`, detail, isFinal: true };
-  const ending = state.terminated ?? lastState?.terminated;
-  if (ending === undefined || (restartCount < RESTARTS_MAX && phase !== 'Failed')) return undefined;
+    return { text: `a container of ${image} cannot be created`, detail, isFinal: true };
+  if (!/^(ErrImagePull|ImagePullBackOff|ErrImageNeverPull|InvalidImageName)$/.test(reason)) return undefined;
+  if (pulled.has(image) || REGISTRY_BUSY.test(message))
+    return { text: `a machine has not pulled the image ${image} yet, and is retrying`, detail, isFinal: false };
+  const remedy = Object.values<string>(STOCK_IMAGES).includes(image)
+    ? 'let the cluster reach Docker Hub, or name an image of deploy/Dockerfile with --image'
+    : 'check its name, push it, and let the cluster read its registry';
+  return { text: `the image ${image} cannot be pulled: ${remedy}`, detail, isFinal: true };
+}
+
+function exitObstacle({ metadata, spec, status }: Named<Pod>, container: ContainerStatus, { settledAt }: Others) {
+  const { image, restartCount } = container;
+  const ending = endingOf(container);
+  // A Job decides by itself when to give up, and an init container ends by design.
+  if (ending === undefined || container.ready || (spec!.restartPolicy !== 'Always' && metadata.ownerReferences)) return;
+  if (restartCount < RESTARTS_MAX.alone && status!.phase !== 'Failed') return undefined;
+  const hadItsChance = Date.parse(ending.startedAt ?? '') >= settledAt || ending.reason === 'OOMKilled';
   return {
-    text: `a container of ${image} exits during startup`,
-    detail: `${pod} ${endingText(ending)}`,
-    isFinal: true,
+    text: `a container of ${image} exits during startup: see logs/pods.log of the run`,
+    detail: `${metadata.name} ${endingText(ending)}`,
+    isFinal: hadItsChance || restartCount >= RESTARTS_MAX.besideOthers || status!.phase === 'Failed',
   };
 }
 
 /** Describes how a container ended, such as `exited with code 1: …`. */
-export function endingText({ exitCode, reason, message = '' }: Ending): string {
-  if (reason === 'OOMKilled') return 'ran out of memory: raise its limit in an overlay';
+export function endingText({ exitCode, reason, message = '' }: ContainerStateTerminated): string {
+  if (reason === 'OOMKilled') return 'ran out of memory: raise its limit';
   const cause = causeIn(message);
   return `exited with code ${exitCode}${cause === undefined ? '' : `: ${cause}`}`;
 }
 
 function eventObstacle(
-  { reason, message, involvedObject }: ClusterEvent,
-  waiting: readonly Pod[],
+  { reason = '', message = '', involvedObject }: Event,
+  waiting: readonly Named<Pod>[],
 ): Obstacle | undefined {
   const detail = `${involvedObject.name}: ${message}`;
   if (reason === 'FailedBinding' && /no storage class is set/.test(message))
     return {
-      text: 'the cluster has no default StorageClass: set one, or name a class in an overlay',
+      text: 'the cluster has no default StorageClass: set one, or name a class in the claim',
       detail,
       isFinal: true,
     };
@@ -156,6 +208,8 @@ function eventObstacle(
     return refusal(message) ?? { text: 'the cluster refuses a pod', detail, isFinal: false };
   if (involvedObject.kind === 'Pod' && !waiting.some(({ metadata }) => metadata.uid === involvedObject.uid))
     return undefined;
+  if (reason === 'Unhealthy') return { text: 'a probe fails', detail, isFinal: false };
+  if (reason === 'FailedMount') return { text: 'a volume cannot be mounted', detail, isFinal: false };
   if (reason === 'FailedScaleUp')
     return {
       text: 'the autoscaler cannot add a machine: check your vCPU quota, and whether spot machines are available',

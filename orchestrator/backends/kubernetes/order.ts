@@ -1,14 +1,18 @@
 /** What the command and the runner's pod tell each other. */
 
+import type { KubernetesChart } from '../../../api/system.ts';
 import type { RunEvent } from '../../context/events.ts';
+import type { Rendered } from '../../inputs/kubernetes/render.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 
 /** Paths below the runner's `/work`. */
 export const WORK = {
-  /** Has the files of the command's machine under their absolute paths there, so that they still find each other. */
+  /** Has the files of the command's machine under their absolute paths there. The runner starts when it exists. */
   files: 'files',
-  /** The order. It is sent last, and the runner starts when it exists. */
+  /** Has k6 and Prometheus, if they come from their stock images. */
+  programs: 'bin',
+  /** The order. It is sent when the copy's pods are ready. */
   order: 'order.json',
   /** The run directory. */
   run: 'run',
@@ -25,8 +29,10 @@ export interface Order {
   /** The root of Gameday's own files on the command's machine. */
   readonly root: string;
   /** See `RunnerInputs`. */
-  readonly links: Readonly<Record<string, string>>;
   readonly variables: Readonly<Record<string, string>>;
+  /** Present for a team's chart: its objects at home, without the data of Secrets, and the manifest's settings. */
+  readonly chart?: Rendered | undefined;
+  readonly kubernetes?: KubernetesChart | undefined;
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
   /** See `ClusterPlan`. */

@@ -1,63 +1,83 @@
-/** The kustomization that says what a run deploys. */
+/** Chooses what a run deploys: the team's chart, or a kustomization with a StatefulSet for each group. */
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { parseAllDocuments } from 'yaml';
-import { messageOf } from '../../../basics/message_of.ts';
+import type { SystemManifest } from '../../../api/system.ts';
+import { type Rendered, renderChart } from '../../inputs/kubernetes/render.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { Kubectl } from './kubectl.ts';
-import { type KubernetesObject, RUNNER } from './types.ts';
+import { groupsOf } from '../../model/groups.ts';
+import { named } from '../../model/kubernetes.ts';
+import { setOf } from './layout.ts';
+import { inChart, inPods, type WithChart } from './manifest.ts';
 
 const FOLDER = 'deploy/kubernetes';
 
+export interface Overlay extends Rendered {
+  /** The folder or the first file, absolute. */
+  readonly folder: string;
+}
+
 /**
- * The folder of the kustomization. The default is the largest overlay that the scenario has the nodes for, or else the system's own folder.
- * @param word the value of `--overlay`: a path, or a name in the home's `overlays/`
+ * Returns the manifest against which scenarios are checked. Throws USAGE.
+ * @param word the value of `--overlay`
  */
+export async function withPods(manifest: SystemManifest, word: string | undefined, home: string): Promise<WithChart> {
+  const given = word === undefined ? undefined : folderOf(word, home, process.cwd());
+  const own = join(home, FOLDER, 'systems', manifest.name);
+  const path = given ?? manifest.kubernetes?.path ?? (existsSync(own) ? own : undefined);
+  if (path === undefined) return inPods(manifest);
+  const kubernetes = { ...manifest.kubernetes, path };
+  const chart = await renderChart(kubernetes, home);
+  const hasSet = ({ name }: { name: string }) =>
+    ['StatefulSet', 'Service'].every((kind) => named(chart.objects, kind, setOf(manifest, name)));
+  const isSizedByScenario = manifest.kubernetes === undefined && groupsOf(manifest).every(hasSet);
+  return isSizedByScenario ? inPods(manifest) : inChart({ ...manifest, kubernetes }, chart);
+}
+
+/** Throws USAGE. */
+export async function overlayOf(
+  loaded: LoadedScenario,
+  word: string | undefined,
+  { workingDirectory, signal }: { readonly workingDirectory: string; readonly signal: AbortSignal },
+): Promise<Overlay> {
+  const { chart, kubernetes }: WithChart = loaded.manifest;
+  if (chart !== undefined) return { ...chart, folder: resolve(loaded.home, [kubernetes!.path].flat()[0]!) };
+  const folder = chooseOverlay(loaded, word, workingDirectory);
+  return { ...(await renderChart({ path: folder }, loaded.home, signal)), folder };
+}
+
+/** The default is the largest overlay that the scenario has the nodes for, or else the system's own folder. */
 export function chooseOverlay(
   { home, scenario, manifest }: LoadedScenario,
   word: string | undefined,
   workingDirectory: string,
 ): string {
-  const overlays = join(home, FOLDER, 'overlays');
-  const names = existsSync(overlays) ? readdirSync(overlays) : [];
-  if (word !== undefined) {
-    const folder = names.includes(word) ? join(overlays, word) : resolve(workingDirectory, word);
-    if (existsSync(folder)) return folder;
-    throw new GamedayError(
-      'USAGE',
-      `--overlay ${word}: expected a folder with a kustomization${names.length > 0 ? `, or one of ${names.join(', ')}` : ''}`,
-    );
-  }
+  if (word !== undefined) return folderOf(word, home, workingDirectory);
   const nodesOf = (name: string) => Number(name.replace(/k$/, '000'));
-  const [sized] = names
+  const [sized] = overlayNames(home)
     .filter((name) => manifest.hosting && nodesOf(name) <= scenario.nodes)
     .sort((a, b) => nodesOf(b) - nodesOf(a));
-  const folder = sized === undefined ? join(home, FOLDER, 'systems', manifest.name) : join(overlays, sized);
+  const folder = join(home, FOLDER, sized === undefined ? join('systems', manifest.name) : join('overlays', sized));
   if (existsSync(folder)) return folder;
   throw new GamedayError(
     'USAGE',
-    `${manifest.name} has no pods: put a kustomization into ${folder}, or name one with --overlay`,
+    `${manifest.name} has no pods: name your chart or manifests in the manifest's \`kubernetes\`, or with --overlay`,
   );
 }
 
-/** Builds the overlay's objects, and adds Gameday's runner if it has none. Throws USAGE. */
-export async function buildOverlay(
-  kubectl: Kubectl,
-  root: string,
-  folder: string,
-  signal: AbortSignal,
-): Promise<KubernetesObject[]> {
-  const build = async (path: string) => {
-    const text = await kubectl.run(['kustomize', path], { signal }).catch((error: unknown) => {
-      signal.throwIfAborted();
-      throw new GamedayError('USAGE', `${path} cannot be built: ${messageOf(error)}`);
-    });
-    // Kubernetes writes YAML 1.1.
-    return parseAllDocuments(text, { version: '1.1' }).map((document) => document.toJS() as KubernetesObject);
-  };
-  const objects = await build(folder);
-  if (objects.some(({ kind, metadata }) => kind === 'PodTemplate' && metadata.name === RUNNER)) return objects;
-  return [...(await build(join(root, FOLDER, 'base'))).filter(({ metadata }) => metadata.name === RUNNER), ...objects];
+/** @param word a path, or a name in the home's `overlays/` */
+function folderOf(word: string, home: string, workingDirectory: string): string {
+  const names = overlayNames(home);
+  const folder = names.includes(word) ? join(home, FOLDER, 'overlays', word) : resolve(workingDirectory, word);
+  if (existsSync(folder)) return folder;
+  throw new GamedayError(
+    'USAGE',
+    `--overlay ${word}: expected a chart, a kustomization or manifests${names.length > 0 ? `, or one of ${names.join(', ')}` : ''}`,
+  );
+}
+
+function overlayNames(home: string): string[] {
+  const overlays = join(home, FOLDER, 'overlays');
+  return existsSync(overlays) ? readdirSync(overlays) : [];
 }

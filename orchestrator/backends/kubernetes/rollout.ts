@@ -1,17 +1,24 @@
-/** Waits until the pods of a run are ready, and reports why they are not. */
+/** Waits until the pods of a run are ready and its Jobs complete, and reports why they are not. */
 
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Job } from 'kubernetes-types/batch/v1.d.ts';
+import type { Event, Node as Machine, Pod } from 'kubernetes-types/core/v1.d.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { RunEvent } from '../../context/events.ts';
 import { formatDuration } from '../../model/duration.ts';
 import { GamedayError } from '../../model/error.ts';
+import { isReady, type KubernetesObject, type Named, ofKind } from '../../model/kubernetes.ts';
 import type { Kubectl } from './kubectl.ts';
-import { type Obstacle, obstaclesOf } from './obstacles.ts';
-import { type ClusterEvent, isReady, isRunning, type Machine, type Pod, RUN_LABEL } from './types.ts';
+import { jobObstacle, type Obstacle, obstaclesOf } from './obstacles.ts';
+import { ROLE_LABEL, RUNNER } from './types.ts';
 
 export interface RolloutOptions {
-  readonly mark: string;
+  /** The number of pods that have to be ready. It is 0 if only Jobs are waited for. */
   readonly pods: number;
+  /** The Jobs and single pods that have to complete. */
+  readonly jobs: readonly KubernetesObject[];
+  /** Set if the pod in question is the runner. */
+  readonly isRunner?: boolean;
   /** Pods may get ready only through the manifest's `setUpCluster`. It is then enough that their containers run. */
   readonly needsSetUp?: boolean;
   readonly timeoutMs: number;
@@ -19,27 +26,33 @@ export interface RolloutOptions {
   readonly emit: (event: RunEvent) => void;
 }
 
+interface State {
+  readonly progress: string;
+  /** The names of the pods and Jobs that are waited for. Undefined when all are done. */
+  readonly waiting: readonly string[] | undefined;
+  readonly obstacles: readonly Obstacle[];
+}
+
 /** The polling interval, which grows as the start takes longer. */
-const POLL_MS = { min: 1000, max: 5000 };
+const POLL_MS = { min: 400, max: 5000 };
+/** Events are listed only after this time. */
+const NORMAL_MS = 5000;
 /** An obstacle is reported only after this time. Shorter ones are part of a normal start. */
 const REPORT_AFTER_MS = 15_000;
 /** A permanent progress line is printed this often, because a log does not show the lines that are overwritten. */
 const LINE_MS = 30_000;
 
-/** Resolves when all pods are ready. Throws KUBERNETES at a permanent obstacle, or at the timeout. */
-export async function untilReady(
-  kubectl: Kubectl,
-  { mark, pods: total, needsSetUp, timeoutMs, signal, emit }: RolloutOptions,
-): Promise<void> {
+/** Throws KUBERNETES at a permanent obstacle, or at the timeout. */
+export async function untilReady(kubectl: Kubectl, options: RolloutOptions): Promise<void> {
+  const { timeoutMs, signal, emit } = options;
   const startedAt = performance.now();
   let since = new Map<string, number>();
   let lineAt = startedAt;
   const reported = new Set<string>();
   const pauseMs = () => Math.min(POLL_MS.max, POLL_MS.min + (performance.now() - startedAt) / 15);
   for (; ; await delay(pauseMs(), undefined, { signal })) {
-    const { pods, obstacles } = await poll(kubectl, mark, total, signal);
-    const progress = `${pods.filter(isReady).length} of ${total} pods are ready`;
-    if (pods.filter(needsSetUp ? isRunning : isReady).length >= total) return;
+    const { progress, waiting, obstacles } = await poll(kubectl, options, performance.now() - startedAt > NORMAL_MS);
+    if (waiting === undefined) return;
     const now = performance.now();
     emit({ type: 'backend', label: 'kubernetes', text: progress, isPassing: now - lineAt < LINE_MS });
     if (now - lineAt >= LINE_MS) lineAt = now;
@@ -48,7 +61,6 @@ export async function untilReady(
     const final = lasting.find(({ isFinal }) => isFinal);
     if (final !== undefined) throw new GamedayError('KUBERNETES', obstacleText(final));
     if (now - startedAt > timeoutMs) {
-      const waiting = pods.filter((pod) => !isReady(pod)).map(({ metadata }) => metadata.name);
       const why =
         obstacles.length > 0
           ? obstacles.map(obstacleText)
@@ -65,58 +77,84 @@ export async function untilReady(
   }
 }
 
-/** Lists pods and obstacles. A failed request is only an obstacle: an API server may be away for minutes while a cloud resizes it. */
-async function poll(
-  kubectl: Kubectl,
-  mark: string,
-  total: number,
-  signal: AbortSignal,
-): Promise<{ pods: Pod[]; obstacles: Obstacle[] }> {
+/** A failed request is only an obstacle: an API server may be away for minutes while a cloud resizes it. */
+async function poll(kubectl: Kubectl, options: RolloutOptions, isLate: boolean): Promise<State> {
+  const { signal } = options;
   try {
-    const pods = await kubectl.list<Pod>(['pods', `--selector=${RUN_LABEL}=${mark}`], { signal });
-    if (pods.filter(isReady).length >= total) return { pods, obstacles: [] };
+    const objects = await kubectl.list([options.jobs.length > 0 ? 'pods,jobs' : 'pods'], { signal });
+    const state = stateOf(objects, options);
+    if (state.waiting === undefined || !isLate) return state;
+    const pods = ofKind<Pod>(objects, 'Pod');
     // A user with rights in one namespace cannot list the machines.
-    const machines = pods.some(({ spec }) => spec.nodeName === undefined)
-      ? await kubectl.list<Machine>(['nodes'], { signal }).catch(() => [])
+    const machines = pods.some(({ spec }) => spec!.nodeName === undefined)
+      ? await kubectl.list<Named<Machine>>(['nodes'], { signal }).catch(() => [])
       : [];
-    return {
-      pods,
-      obstacles: obstaclesOf(pods, await eventsOf(kubectl, mark, pods.length < total, signal), machines),
-    };
+    const events = await eventsOf(kubectl, signal);
+    return { ...state, obstacles: [...state.obstacles, ...obstaclesOf(pods, events, machines)] };
   } catch (error) {
     signal.throwIfAborted();
-    return { pods: [], obstacles: [{ text: 'the cluster does not answer', detail: messageOf(error), isFinal: false }] };
+    const obstacle = { text: 'the cluster does not answer', detail: messageOf(error), isFinal: false };
+    return { progress: 'waiting for the cluster', waiting: [], obstacles: [obstacle] };
   }
+}
+
+/** @param objects the pods and Jobs of the namespace */
+export function stateOf(
+  objects: readonly KubernetesObject[],
+  {
+    pods: total,
+    jobs,
+    isRunner = false,
+    needsSetUp,
+  }: Pick<RolloutOptions, 'pods' | 'jobs' | 'isRunner' | 'needsSetUp'>,
+): State {
+  const all = ofKind<Pod>(objects, 'Pod');
+  const isWanted = ({ metadata, spec }: Named<Pod>) =>
+    metadata.labels?.[ROLE_LABEL] === RUNNER ? isRunner : total > 0 && spec!.restartPolicy === 'Always';
+  const pods = all.filter((pod) => isWanted(pod) && !pod.metadata.deletionTimestamp);
+  const unready = pods.filter((pod) => !(needsSetUp ? isRunning(pod) : isReady(pod)));
+  const present = jobs.map(
+    (job) => objects.find(({ kind, metadata }) => kind === job.kind && metadata.name === job.metadata.name) ?? job,
+  );
+  const unfinished = present.filter((job) => !hasCompleted(job));
+  const waiting = [...unfinished, ...unready].map(({ metadata }) => metadata.name);
+  const ofPods = `${pods.length - unready.length} of ${Math.max(total, pods.length)} pods are ready`;
+  const ofJobs = unfinished.map(({ kind, metadata }) => `the ${kind} ${metadata.name} is running`);
+  return {
+    progress: isRunner ? 'starting the runner' : [...(total > 0 ? [ofPods] : []), ...ofJobs].join(', '),
+    waiting: waiting.length === 0 && pods.length >= total ? undefined : waiting,
+    obstacles: ofKind<Job>(unfinished, 'Job').flatMap((job) => jobObstacle(job, all) ?? []),
+  };
+}
+
+function hasCompleted(object: KubernetesObject): boolean {
+  const { status } = object as Job & Pod;
+  return status?.phase === 'Succeeded' || status?.completionTime !== undefined;
+}
+
+function isRunning({ status }: Pod): boolean {
+  return status?.containerStatuses?.every(({ state }) => state?.running !== undefined) === true;
 }
 
 export function obstacleText({ text, detail }: Obstacle): string {
   return `${text}\n  ${detail}`;
 }
 
-/** The events about the run's objects. Events stay for an hour, so those of earlier runs and refusals of pods that now exist are left out. */
-async function eventsOf(
-  kubectl: Kubectl,
-  mark: string,
-  lacksPods: boolean,
-  signal: AbortSignal,
-): Promise<ClusterEvent[]> {
-  const [events, own] = await Promise.all([
-    kubectl.list<ClusterEvent>(
+/** Events stay for an hour, so those of objects that have gone are left out, and the refusals of workloads that have their pods. */
+async function eventsOf(kubectl: Kubectl, signal: AbortSignal): Promise<Named<Event>[]> {
+  const [events, objects] = await Promise.all([
+    kubectl.list<Named<Event>>(
       ['events', '--field-selector=reason!=Scheduled,reason!=Pulled,reason!=Created,reason!=Started'],
       { signal },
     ),
-    kubectl.run(
-      [
-        'get',
-        'statefulsets,pods,persistentvolumeclaims',
-        `--selector=${RUN_LABEL}=${mark}`,
-        '--output=jsonpath={.items[*].metadata.uid}',
-      ],
+    kubectl.list<Named<{ spec?: { replicas?: number }; status?: { replicas?: number } }>>(
+      ['statefulsets,replicasets,daemonsets,jobs,pods,persistentvolumeclaims'],
       { signal },
     ),
   ]);
-  const uids = new Set(own.split(' '));
-  return events.filter(
-    ({ reason, involvedObject }) => uids.has(involvedObject.uid ?? '') && (lacksPods || reason !== 'FailedCreate'),
-  );
+  return events.filter(({ reason, involvedObject }) => {
+    const object = objects.find(({ metadata }) => metadata.uid === involvedObject.uid);
+    const hasItsPods = object?.spec?.replicas !== undefined && object.spec.replicas === object.status?.replicas;
+    return object !== undefined && !(reason === 'FailedCreate' && hasItsPods);
+  });
 }

@@ -1,18 +1,26 @@
 /**
- * Finds what the runner needs of this machine: the rules, the manifest and the script, and the files, packages and environment
+ * Finds what the runner needs of this machine: Gameday itself, the rules, the manifest and the script, and the files, packages and environment
  * variables that their code names. A project may also hold hidden or unrelated files, which stay here.
  */
 
 import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
+import { IS_CLONE } from '../../../basics/installation.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { K6_LIBRARY } from '../../files/home_library.ts';
 import { readCode } from '../../files/javascript/code.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 
-const OF_GAMEDAY = ['alerts/*.yml', 'prometheus/**/*.yml', 'loadtests/**'];
+const OF_GAMEDAY = [
+  '{api,basics,checkers,orchestrator,tools,services,simulator,loadtests,alerts,prometheus,scenarios}/**',
+];
+const NOT_OF_GAMEDAY = ['**/{testing,testdata,templates}/**', '**/*.{md,go,sum}'];
+/** Only the command and the nodes of the four systems use these large packages. */
+export const PACKAGES_NOT_SENT =
+  /^(postman-collection|openapi-sampler|@zip\.js\/.+|gun|@opentelemetry\/(?!api$).+|tar)$/;
+const NOT_OF_PACKAGE = ['**/*.{md,map}', '**/*.d.{ts,mts,cts}'];
 /** Code may compute the names of these, so all are sent. */
 const OF_HOME = ['**/*.{ts,mts,cts,js,mjs,cjs}', 'loadtests/**', `${K6_LIBRARY}/*`];
 const ENDINGS = ['', '.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index.ts'];
@@ -36,7 +44,7 @@ export class RunnerInputs {
   readonly #environment: NodeJS.ProcessEnv;
   readonly #followed = new Set<string>();
 
-  /** @param manifestFile undefined for Gameday's own systems, whose code is in the image */
+  /** @param manifestFile undefined for Gameday's own systems */
   constructor(
     root: string,
     { home, manifest, scenario }: LoadedScenario,
@@ -45,7 +53,7 @@ export class RunnerInputs {
   ) {
     this.#home = home;
     this.#environment = environment;
-    this.#addMatches(root, OF_GAMEDAY);
+    this.#addGameday(root);
     if (scenario.load.workload === undefined) this.#followModule(scriptFile(home, scenario.load));
     for (const path of Object.values(manifest.files).flat()) if (path) this.files.add(join(home, path));
     if (manifestFile === undefined) return;
@@ -53,8 +61,17 @@ export class RunnerInputs {
     this.#followModule(manifestFile);
   }
 
-  #addMatches(cwd: string, patterns: readonly string[]): void {
-    const ignore = ['**/node_modules', '**/*.test.*'];
+  #addGameday(root: string): void {
+    this.#addMatches(root, OF_GAMEDAY, NOT_OF_GAMEDAY);
+    // In the npm package, the root is `dist/`.
+    const files = [root, dirname(root)].map((folder) => join(folder, 'package.json')).slice(0, IS_CLONE ? 1 : 2);
+    for (const file of files.filter(isFile)) this.files.add(file);
+    const { dependencies } = JSON.parse(readFileSync(files.at(-1)!, 'utf8'));
+    for (const name of Object.keys(dependencies)) if (!PACKAGES_NOT_SENT.test(name)) this.#followPackage(root, name);
+  }
+
+  #addMatches(cwd: string, patterns: readonly string[], leftOut: readonly string[] = []): void {
+    const ignore = ['**/node_modules', '**/*.test.*', ...leftOut];
     for (const file of globSync(patterns, { cwd, ignore })) this.files.add(join(cwd, file));
   }
 
@@ -88,7 +105,7 @@ export class RunnerInputs {
     if (folder !== dirname(file)) this.links[dirname(file)] = folder;
     if (this.#followed.has(folder)) return;
     this.#followed.add(folder);
-    this.#addMatches(folder, ['**']);
+    this.#addMatches(folder, ['**'], NOT_OF_PACKAGE);
     const { dependencies, optionalDependencies, peerDependencies } = JSON.parse(readFileSync(file, 'utf8'));
     for (const each of Object.keys({ ...dependencies, ...optionalDependencies, ...peerDependencies }))
       this.#followPackage(folder, each);

@@ -9,6 +9,7 @@ import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { Journal } from '../../context/journal.ts';
 import type { RunOptions } from '../../context/options.ts';
 import { isBelow } from '../../inputs/system_files.ts';
@@ -18,9 +19,10 @@ import { type Entrance, openEntrance } from '../../programs/relay.ts';
 import type { Kubectl } from './kubectl.ts';
 import { endingText } from './obstacles.ts';
 import { NEWS_PATH, type News, type Poll, WORK } from './order.ts';
-import { type Pod, RUNNER } from './types.ts';
+import { programInRunner } from './runner_objects.ts';
+import { RUNNER } from './types.ts';
 
-const LINK_COMMAND = ['node', 'orchestrator/backends/kubernetes/pods/link_main.ts', `/work/${WORK.socket}`];
+const LINK_COMMAND = ['node', programInRunner('link_main'), `/work/${WORK.socket}`];
 const POLL_MS = 250;
 const ANSWER_MS = 60_000;
 /** How long to retry a broken connection. The run continues in the cluster meanwhile. */
@@ -145,9 +147,9 @@ export class RunnerLink {
 }
 
 function endingOf(pod: Pod | undefined): string | undefined {
-  if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return 'was deleted during the run';
-  if (pod.status.reason !== undefined && pod.status.phase === 'Failed')
+  if (pod === undefined || pod.metadata?.deletionTimestamp !== undefined) return 'was deleted during the run';
+  if (pod.status?.reason !== undefined && pod.status.phase === 'Failed')
     return `was terminated by the cluster: ${pod.status.message}`;
-  const ending = pod.status.containerStatuses?.[0]?.state.terminated;
+  const ending = pod.status?.containerStatuses?.[0]?.state?.terminated;
   return ending && endingText(ending);
 }

@@ -52,15 +52,14 @@ export interface Execution {
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 };
 
 export class Api {
-  readonly namespace: string;
+  readonly namespace = readFileSync(`${ACCOUNT}/namespace`, 'utf8');
   readonly #origin: string;
   readonly #ca = readFileSync(`${ACCOUNT}/ca.crt`);
   /** A watch or a log may be silent for hours. */
   readonly #dispatcher = new Agent({ connect: { ca: this.#ca }, bodyTimeout: 0 });
 
-  constructor(namespace: string) {
+  constructor() {
     const { KUBERNETES_SERVICE_HOST: host = '', KUBERNETES_SERVICE_PORT: port } = process.env;
-    this.namespace = namespace;
     this.#origin = `${host.includes(':') ? `[${host}]` : host}:${port}`;
   }
 

@@ -1,29 +1,37 @@
-/** The pods of a run as the members that the runner loads and breaks. They exist before the runner starts. */
+/** The pods of a run as the members that the runner loads and breaks. They exist before the runner gets its order. */
 
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
-import { setTimeout as delay } from 'node:timers/promises';
+import type { Event } from 'kubernetes-types/core/v1.d.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
-import { orUndefined } from '../../../../basics/or_undefined.ts';
 import type { RunContext } from '../../../context/run_context.ts';
+import { workloadsOf } from '../../../inputs/kubernetes/workloads.ts';
 import { connectCluster } from '../../../members/cluster.ts';
 import type { Cluster, ClusterOptions } from '../../../members/types.ts';
-import { fileNameOf, manifestOfGroup, membersOf, urlOfPlace } from '../../../model/groups.ts';
+import { fileNameOf, urlOfPlace } from '../../../model/groups.ts';
 import { type Entrance, openEntrance, relayTo } from '../../../programs/relay.ts';
 import type { ClusterDriver } from '../../../run/index.ts';
 import { INTAKE_PORT } from '../exporters.ts';
-import type { Kubectl } from '../kubectl.ts';
-import { podsOf, setSizes } from '../layout.ts';
+import type { WithChart } from '../manifest.ts';
 import type { Order } from '../order.ts';
-import { type KubernetesObject, type Pod, ROLE_LABEL, RUN_LABEL } from '../types.ts';
+import { slotsOf } from '../slots.ts';
+import { RUN_LABEL } from '../types.ts';
+import type { Api } from './api.ts';
 import { serviceDomain } from './domain.ts';
-import { chaosNetwork } from './network.ts';
-import { PodMember, type PodMemberOptions } from './pod_member.ts';
+import { openFront } from './front.ts';
+import type { PodCopy } from './pod_copy.ts';
+import { PodMember } from './pod_member.ts';
+import type { PodRoster } from './pod_roster.ts';
+import { Watched } from './watched.ts';
 
-const RECONNECT_MS = 1000;
 const LOGS_AT_ONCE = 8;
 
-export function podDriver(kubectl: Kubectl, order: Order): ClusterDriver {
+/** What the runner has before its order. */
+export interface Namespace {
+  readonly api: Api;
+  readonly roster: PodRoster;
+}
+
+export function podDriver(namespace: Namespace, order: Order): ClusterDriver {
   let entrance: Entrance | undefined;
   return {
     hidesNodes: true,
@@ -33,102 +41,69 @@ export function podDriver(kubectl: Kubectl, order: Order): ClusterDriver {
         entrance = await openEntrance('', INTAKE_PORT, (socket) => relayTo(port, socket));
       }
       for (const ms of order.intervalsMs ?? []) options.onShortened?.(ms);
-      return connect(kubectl, order, options, run);
+      return connect(namespace, order, options, run);
     },
     close: async () => entrance?.close(),
   };
 }
 
-async function connect(kubectl: Kubectl, order: Order, options: ClusterOptions, run: RunContext): Promise<Cluster> {
-  const { mark, secret, faultToken } = order;
-  const warn = (what: string) => (error: unknown) =>
-    run.options.emit({ type: 'warning', message: `could not ${what}: ${messageOf(error)}` });
+async function connect(namespace: Namespace, order: Order, options: ClusterOptions, run: RunContext): Promise<Cluster> {
+  const { api, roster } = namespace;
+  const { secret, faultToken } = order;
   let isServing = false;
-  const podOf = (position: number) => (members[position]!.state === 'stopped' ? undefined : members[position]!.pod);
-  const network = chaosNetwork(kubectl, mark, podOf);
-  // `check` refuses this where the times are known beforehand.
-  const onStarted = (name: string) => {
-    if (run.journal.record.phases.at(-1)!.name !== 'loading') return;
-    for (const fault of network.inForce.values())
-      makeInconclusive(run, `${name} got a new pod during "${fault}", which Chaos Mesh did not apply to it`);
-  };
-  const members: PodMember[] = podMembers(options, run, { kubectl, onStarted, isServing: () => isServing });
-  const sets = [...setSizes(options.manifest, options).keys()];
-  const pods = ['pods', `--selector=${RUN_LABEL}=${mark},${ROLE_LABEL}=node`];
-  const see = (pod: Pod) =>
-    members
-      .find((member) => member.pod === pod.metadata.name)
-      ?.see(pod)
-      .catch(warn('start a pod'));
-  const look = async () => Promise.all((await kubectl.list<Pod>(pods)).map(see));
-  await look();
   const ended = new AbortController();
-  const watching = watch(kubectl, pods, see, ended.signal);
+  const events = await Watched.open<Event>(api, 'events', ended.signal);
+  const members = podMembers(namespace, options, run, () => isServing);
+  roster.follow(members);
+  const copy: PodCopy = { api, pods: roster.pods, events, members, order, run, signal: ended.signal };
+  const front = await openFront(copy);
   const cluster = await connectCluster(members, options, {
     plan: { secret, faultToken },
-    advice: ': their pods run, so check their ports, DNS and network policies',
-    begin: () => Promise.all(sets.map((set) => holdNewPods(kubectl, set))),
+    advice: ': their pods run, so check their ports and DNS',
     async stop() {
+      await roster.pods.refresh().catch(warning(run, 'look at the pods'));
+      isServing = false;
       ended.abort();
-      await watching;
-      await look().catch(warn('look at the pods'));
       for (let first = 0; first < members.length; first += LOGS_AT_ONCE)
         await Promise.all(members.slice(first, first + LOGS_AT_ONCE).map(({ log }) => log.close()));
-      // Scale to 0 here: machines cost money, and the command that removes the run may have been killed.
-      for (const set of sets)
-        await kubectl.patch('statefulset', set, { spec: { replicas: 0 } }).catch(warn(`stop the pods of ${set}`));
+      await stopPods(copy).catch(warning(run, 'stop the pods'));
     },
   });
   isServing = true;
-  return { ...cluster, network };
+  return { ...cluster, front };
 }
 
-function podMembers(
-  options: ClusterOptions,
-  run: RunContext,
-  common: Pick<PodMemberOptions, 'kubectl' | 'isServing' | 'onStarted'>,
-): PodMember[] {
-  const { manifest, logDirectory } = options;
-  const places = podsOf(manifest, options, serviceDomain());
-  return membersOf(manifest, options).map(({ name, group, position }) => {
-    const { pod, ...place } = places[position]!;
+function podMembers({ api, roster }: Namespace, options: ClusterOptions, run: RunContext, isServing: () => boolean) {
+  const manifest: WithChart = options.manifest;
+  const workloads = workloadsOf(manifest.chart?.objects ?? [], manifest.kubernetes?.operated);
+  const operated = workloads.flatMap(({ name, template }) => (template === undefined ? name : []));
+  const common = {
+    api,
+    isServing,
+    isOfChart: manifest.chart !== undefined,
+    hasStopTimeout: manifest.stopWithinSeconds !== undefined,
+    onReleased: () => roster.update(),
+  };
+  return roster.slotsFor(slotsOf(manifest, options, serviceDomain()), operated).map((slot, position) => {
+    const { label: name, place } = slot;
     // Kubernetes may bring the member back before any alert fires, so its loss makes the run inconclusive.
     const onLost = (how: string) => {
-      makeInconclusive(run, `${name} ${how}`);
+      run.journal.update({ inconclusive: [...run.journal.record.inconclusive, `${name} ${how}`] });
       run.options.emit({ type: 'nodeEnded', name, how });
     };
-    const address = { place, url: urlOfPlace(manifestOfGroup(manifest, group), place) };
-    const logFile = join(logDirectory, `${fileNameOf({ name })}.log`);
-    return new PodMember({ ...common, name, group: group.name, pod, address, logFile, onLost });
+    const address = place && { place, url: urlOfPlace(manifest, place) };
+    const logFile = join(options.logDirectory, `${fileNameOf({ name }).replace(':', '_')}.log`);
+    return new PodMember({ ...slot, ...common, position, address, logFile, onLost });
   });
 }
 
-function makeInconclusive({ journal }: RunContext, reason: string): void {
-  journal.update({ inconclusive: [...journal.record.inconclusive, reason] });
+/** Machines cost money, and the command that removes the run may be far away. */
+async function stopPods({ api, order }: PodCopy): Promise<void> {
+  const labelSelector = `${RUN_LABEL}=${order.mark}`;
+  for (const resource of ['deployments', 'statefulsets', 'daemonsets'] as const)
+    await api.ask(`${resource}?${new URLSearchParams({ labelSelector })}`, { method: 'DELETE' });
 }
 
-/** A StatefulSet replaces a deleted pod at once. With a scheduling gate the new one waits until the runner lets it start. */
-async function holdNewPods(kubectl: Kubectl, set: string): Promise<void> {
-  const patched = await kubectl.patch('statefulset', set, {
-    spec: { template: { spec: { schedulingGates: [{ name: 'gameday/held' }] } } },
-  });
-  const { generation } = (JSON.parse(patched) as KubernetesObject).metadata;
-  await kubectl.run(['wait', `statefulset/${set}`, `--for=jsonpath={.status.observedGeneration}=${generation}`]);
-}
-
-/** Reports each change of the pods until the signal aborts. A new connection begins with their present state. */
-async function watch(
-  kubectl: Kubectl,
-  pods: readonly string[],
-  see: (pod: Pod) => unknown,
-  signal: AbortSignal,
-): Promise<void> {
-  do {
-    const child = kubectl.spawn(['get', ...pods, '--watch', '--output=jsonpath={@}{"\\n"}'], signal);
-    child.stderr.resume();
-    for await (const line of createInterface({ input: child.stdout })) {
-      const pod = orUndefined(() => JSON.parse(line) as Pod);
-      if (pod !== undefined) await see(pod);
-    }
-  } while (await delay(RECONNECT_MS, true, { signal }).catch(() => false));
+function warning({ options }: RunContext, what: string) {
+  return (error: unknown) => options.emit({ type: 'warning', message: `could not ${what}: ${messageOf(error)}` });
 }

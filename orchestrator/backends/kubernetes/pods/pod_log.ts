@@ -5,28 +5,35 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { appendStampedLog } from '../../../files/log_marks.ts';
 import type { Log } from '../../../members/member.ts';
 import { tailOf } from '../../../programs/process/log_cause.ts';
-import type { Kubectl } from '../kubectl.ts';
+import type { Api } from './api.ts';
 
 const READ_MS_MAX = 60_000;
+/** A pod may take this long to terminate. */
+const END_MS_MAX = 600_000;
 const RECONNECT_MS = 500;
 const STAMP = /^\d{4}-\S+/;
 
+interface Origin {
+  readonly pod: string;
+  readonly container: string;
+  /** The time stamp of its last line in the file. Those of one pod sort as text. */
+  last: string;
+}
+
 export class PodLog implements Log {
   readonly file: string;
-  readonly #kubectl: Pick<Kubectl, 'spawn'>;
-  readonly #pod: string;
-  /** The time stamp of the last line in the file. Those of one pod sort as text. */
-  #last = '';
-  /** Where the output of the present pod begins in the file. */
+  readonly #api: Pick<Api, 'open'>;
+  #origin: Origin | undefined;
+  /** Where the output since the last start begins in the file. */
   #start = 0;
   #reading: Promise<void> = Promise.resolve();
   /** Ends the read that waits for new lines. */
   #stream: AbortController | undefined;
+  readonly #closed = new AbortController();
   #isFollowed = false;
 
-  constructor(kubectl: Pick<Kubectl, 'spawn'>, pod: string, file: string) {
-    this.#kubectl = kubectl;
-    this.#pod = pod;
+  constructor(api: Pick<Api, 'open'>, file: string) {
+    this.#api = api;
     this.file = file;
   }
 
@@ -41,45 +48,61 @@ export class PodLog implements Log {
     void this.#keepReading();
   }
 
-  /** Appends the lines that the file lacks, and ignores failures. `words` are more arguments of `kubectl logs`. */
-  save(words: readonly string[] = [], moreMs = 0): Promise<void> {
-    this.#stream?.abort();
-    return this.#read(words, AbortSignal.timeout(READ_MS_MAX + moreMs));
+  /** Later reads are of this pod. */
+  turnTo({ name }: { readonly name: string }, container: string): void {
+    this.#origin = { pod: name, container, last: '' };
   }
 
-  /** Call it before a new pod starts, whose machine may have another clock. */
+  /** Appends the lines that the file lacks, and ignores failures. `previous` is the container before the present one. */
+  save(option?: 'previous'): Promise<void> {
+    this.#stream?.abort();
+    return this.#read(option, AbortSignal.timeout(READ_MS_MAX));
+  }
+
+  /** As `save`, until the container has ended. */
+  saveToEnd(): Promise<void> {
+    this.#stream?.abort();
+    return this.#read('follow', AbortSignal.any([this.#closed.signal, AbortSignal.timeout(END_MS_MAX)]));
+  }
+
+  /** Call it before the member starts again. */
   renew(): void {
-    this.#last = '';
     this.#start = statSync(this.file, { throwIfNoEntry: false })?.size ?? 0;
   }
 
   close(): Promise<void> {
     this.#isFollowed = false;
+    this.#closed.abort();
     return this.save();
   }
 
   async #keepReading(): Promise<void> {
     for (; this.#isFollowed; await delay(RECONNECT_MS)) {
       this.#stream = new AbortController();
-      await this.#read(['--follow'], this.#stream.signal);
+      await this.#read('follow', this.#stream.signal);
     }
   }
 
-  #read(words: readonly string[], signal: AbortSignal): Promise<void> {
-    this.#reading = this.#reading.then(() => this.#append(words, signal)).catch(() => undefined);
+  #read(option: 'previous' | 'follow' | undefined, signal: AbortSignal): Promise<void> {
+    const origin = this.#origin;
+    this.#reading = this.#reading.then(() => origin && this.#append(origin, option, signal)).catch(() => undefined);
     return this.#reading;
   }
 
-  async #append(words: readonly string[], signal: AbortSignal): Promise<void> {
-    const known = this.#last;
-    // `--since-time` counts whole seconds, so some lines come again.
-    const since = known === '' ? [] : [`--since-time=${known}`];
-    const child = this.#kubectl.spawn(['logs', this.#pod, '--timestamps', ...since, ...words], signal);
-    child.stderr.resume();
-    await appendStampedLog(this.file, child.stdout.setEncoding('utf8'), (lines, isUnfinished) => {
+  async #append(origin: Origin, option: string | undefined, signal: AbortSignal): Promise<void> {
+    const { pod, container, last: known } = origin;
+    // `sinceTime` counts whole seconds, so some lines come again.
+    const query = {
+      container,
+      timestamps: 'true',
+      ...(known && { sinceTime: known }),
+      ...(option && { [option]: 'true' }),
+    };
+    const body = await this.#api.open(`pods/${pod}/log?${new URLSearchParams(query)}`, { signal });
+    await appendStampedLog(this.file, body.setEncoding('utf8'), (lines, isUnfinished) => {
       if (isUnfinished && signal.aborted) return [];
       const stamps = lines.map((line) => STAMP.exec(line)?.[0] ?? '');
-      for (const stamp of stamps) if (stamp > this.#last) this.#last = stamp;
+      for (const stamp of stamps) if (stamp > origin.last) origin.last = stamp;
       return lines.filter((_, place) => stamps[place]! > known);
     });
   }

@@ -1,185 +1,232 @@
-/** A member that runs as a pod of a StatefulSet. Its program is the pod's first container, and the others are its sidecars. */
+/** A member that runs as a pod. Its program is the pod's main container, and the others are its sidecars. */
 
-import { once } from 'node:events';
-import { appendFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { text } from 'node:stream/consumers';
-import type { NodeCommand } from '../../../../api/system.ts';
-import { mask } from '../../../../basics/secrets/mask.ts';
-import { withTimeLimit } from '../../../../basics/time_limit.ts';
+import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
 import { until } from '../../../../basics/until.ts';
 import type { Address, EndListener, Ends, Member, NodeState, Shell, Supervisor } from '../../../members/member.ts';
-import { shellWord } from '../../../model/shell_word.ts';
+import type { NodeClient } from '../../../members/node_client.ts';
+import { isReady, type Named } from '../../../model/kubernetes.ts';
 import type { ExitStatus } from '../../../programs/process/exit_status.ts';
 import { causeIn } from '../../../programs/process/log_cause.ts';
 import type { Ending } from '../../../programs/process/process_tree.ts';
-import { type Kubectl, succeeded } from '../kubectl.ts';
 import { endingText } from '../obstacles.ts';
-import type { ContainerStatus, Pod } from '../types.ts';
+import type { Slot } from '../slots.ts';
+import { GAMEDAY, MEMBER_LABEL } from '../types.ts';
+import type { Api } from './api.ts';
+import { podShell, signalPod } from './pod_commands.ts';
 import { PodLog } from './pod_log.ts';
 
-const DIRECTORY_IN_POD = '/tmp/gameday-set-up';
-
-export interface PodMemberOptions extends Pick<Member, 'name' | 'group'> {
-  readonly kubectl: Kubectl;
-  readonly pod: string;
-  readonly address: Address;
+export interface PodMemberOptions extends Slot {
+  readonly api: Api;
+  readonly position: number;
+  readonly address: Address | undefined;
   readonly logFile: string;
+  /** Set for the pods of a team's chart. Their clients come through Services, which wait for the readiness probe. */
+  readonly isOfChart: boolean;
+  /** Set if the manifest has a time from SIGTERM to SIGKILL, which then replaces the pod's. */
+  readonly hasStopTimeout: boolean;
   /** Before the cluster serves, a container may exit because it started ahead of one that it needs. */
   isServing(): boolean;
   /** Called if the member ends and the cluster may be to blame. */
   onLost(how: string): void;
-  onStarted?(name: string): void;
+  /** Called when its new pod may start. */
+  onReleased(): void;
 }
 
 /** The reasons that Kubernetes gives if a container's own program has ended. A machine that restarts leaves another. */
 const OWN_ENDS = ['Completed', 'Error', 'OOMKilled'];
 const KILLED = 137;
-const REMOVAL_MS_MAX = 60_000;
-/** A volume may have to move to another machine. */
+const END_MS_MAX = 60_000;
+/** A volume may have to move to another machine, and the kubelet may wait five minutes before a restart. */
 const START_MS_MAX = 420_000;
-/** Prints those of the folders in /proc whose processes are in the shell's container, and are neither stopped nor dead. */
-const LIST_UNSTOPPED = `read -r own </proc/self/cgroup
-for each; do
-  [ $each != /proc/1 ] && read -r group <$each/cgroup && read -r stat <$each/stat || continue
-  case $stat in *') '[TZ]' '*) ;; *) [ "$group" != "$own" ] || echo $each; esac
-done`;
+/** The kubelet cannot start this image, and asks no registry for it, since a name must have no capitals. */
+const HELD_IMAGE = 'gameday/KILLED';
 
 export class PodMember implements Member {
   readonly name: string;
+  readonly label: string;
   readonly group: string;
-  readonly address: Address;
-  readonly pod: string;
+  readonly workload: string;
+  readonly replica: number;
+  readonly address: Address | undefined;
   readonly log: PodLog;
-  readonly supervisor: Supervisor & { startedAt?: number } = { noun: 'pod', restarts: () => true };
   readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
+  /** The last that was seen of its present pod. That may be leaving, if no other has come yet. */
+  pod: Named<Pod> | undefined;
   readonly #options: PodMemberOptions;
-  readonly #kubectl: Kubectl;
+  readonly #api: Api;
   readonly #listeners: EndListener[] = [];
-  /** The ids of the containers and pods whose ends are dealt with. */
+  /** The ids of the containers and pods whose ends are dealt with, or are the work of a fault. */
   readonly #ended = new Set<string | undefined>();
   /** The state that Gameday has ordered. */
   #ordered: NodeState = 'running';
   #exit: ExitStatus | undefined;
-  #isKilled = false;
-  /** The folders in /proc of the processes that the pod had at the last pause. */
-  #paused: readonly string[] = [];
-  /** The last that was seen of the member's pod. */
-  #current: Pod | undefined;
-  /** The pod that replaces a deleted one, and waits at its scheduling gate. */
-  #next: Pod | undefined;
+  #startedAt: number | undefined;
+  #expectedReplacements = 0;
+  /** The pod that the last fault has stopped: as it was before, and as it was seen last. */
+  #stopped: { readonly before: Named<Pod>; readonly isKilled: boolean; last: Named<Pod>; isGone?: boolean } | undefined;
 
   constructor(options: PodMemberOptions) {
     this.#options = options;
-    this.#kubectl = options.kubectl;
+    this.#api = options.api;
     this.name = options.name;
+    this.label = options.label;
     this.group = options.group;
+    this.workload = options.workload;
+    this.replica = options.replica;
     this.address = options.address;
-    this.pod = options.pod;
-    this.log = new PodLog(options.kubectl, options.pod, options.logFile);
+    this.log = new PodLog(options.api, options.logFile);
   }
 
   get state(): NodeState {
     return this.#exit === undefined ? this.#ordered : 'stopped';
   }
 
-  /**
-   * The kubelet would start a killed container again, so the pod is deleted first. Its processes are stopped meanwhile, and never
-   * act on the SIGTERM of the deletion.
-   */
-  async kill(): Promise<void> {
-    const script = 'trap "" TERM; kill -STOP -1 && echo && read _ && kill -KILL -1';
-    const shell = this.#kubectl.spawn(
-      ['exec', '--stdin', this.pod, '--', 'sh', '-c', script],
-      AbortSignal.timeout(REMOVAL_MS_MAX),
-    );
-    try {
-      await Promise.race([once(shell.stdout, 'data'), succeeded(shell)]);
-      await this.#delete(1);
-      this.#isKilled = true;
-    } finally {
-      shell.stdin.end('\n');
-    }
+  /** Whether its new pod has to wait. */
+  get isHeld(): boolean {
+    return this.#stopped !== undefined;
   }
 
+  get supervisor(): Supervisor {
+    const ms = 1000 * (this.pod?.spec?.terminationGracePeriodSeconds ?? 0);
+    const stopTimeout = this.#options.hasStopTimeout ? undefined : { ms, setting: '`terminationGracePeriodSeconds`' };
+    return { noun: 'pod', restarts: () => true, startedAt: this.#startedAt, stopTimeout };
+  }
+
+  get health(): Member['health'] {
+    const hasProbe = this.pod?.spec?.containers.some(({ readinessProbe }) => readinessProbe);
+    if (!this.#options.isOfChart || !hasProbe) return undefined;
+    return this.#isInService ? 'healthy' : 'unhealthy';
+  }
+
+  async readiness(client: Pick<NodeClient, 'readiness'>): Promise<true | string> {
+    if (this.state !== 'running') return `its pod is ${this.state}`;
+    if (this.#options.isOfChart && !this.#isInService) return 'its pod is not ready';
+    // A worker has no port, and a probe says more than an open one.
+    const isKnown = this.#options.isOfChart && (this.health !== undefined || !hasPorts(this.pod!));
+    return isKnown || client.readiness();
+  }
+
+  get #isInService(): boolean {
+    const { pod } = this;
+    return pod !== undefined && !isLeaving(pod) && isReady(pod) && !this.#ended.has(mainOf(pod)?.containerID);
+  }
+
+  /**
+   * Ends the containers in place, as a crash does. The kubelet would start them again at once, so they get an image that it cannot
+   * start. Their processes are stopped meanwhile, and never act on its SIGTERM.
+   */
+  async kill(): Promise<void> {
+    const { name } = this.pod!.metadata;
+    await signalPod(this.#api, name, 'stop');
+    this.#noteStop(true);
+    await this.#setImages(() => HELD_IMAGE).finally(() => signalPod(this.#api, name, 'kill'));
+  }
+
+  /** Deletes the pod, as a rollout or a drain does. The one that replaces it waits at its scheduling gate. */
   async terminate(graceMs: number): Promise<Ending> {
+    this.#noteStop(false);
     await this.#delete(Math.ceil(graceMs / 1000));
-    await this.#untilEnded(graceMs);
-    return this.#main?.state.terminated?.exitCode === KILLED ? 'killed' : 'in order';
+    return (await this.#untilEnded(graceMs)) === KILLED ? 'killed' : 'in order';
   }
 
   async verifyDown(): Promise<true | string> {
-    if (this.#ordered === 'paused')
-      return (await this.#shell(LIST_UNSTOPPED, this.#paused)) === '' || 'its pod was paused';
-    await this.#untilEnded(0);
-    const { exitCode = KILLED } = this.#main?.state.terminated ?? {};
-    if (!this.#isKilled || exitCode === KILLED) return true;
-    throw new Error(
-      `${this.name} exited with code ${exitCode}, and not by SIGKILL: let it run as its container's user`,
-    );
+    if (this.#stopped === undefined) return true;
+    const code = (await this.#untilEnded(0)) ?? KILLED;
+    if (!this.#stopped.isKilled || code === KILLED) return true;
+    throw new Error(`${this.label} exited with code ${code}, and not by SIGKILL`);
   }
 
-  /** The new pod has the volume of the old one, and another address. It rejects if the cluster does not start the pod. */
+  /** Rejects if the cluster does not start the pod. */
   async start(): Promise<void> {
-    this.#current = await this.#until('removal', REMOVAL_MS_MAX, () => this.#next);
-    this.#next = undefined;
-    await this.#release();
-    await this.#until('start', START_MS_MAX, () => hasStarted(this.#current!));
+    const { before, isKilled } = this.#stopped!;
+    const imageOf = (name: string) => before.spec!.containers.find((each) => each.name === name)!.image!;
+    await this.log.save();
+    this.log.renew();
+    this.#stopped = undefined;
+    // The kubelet delays each further restart. A pod of a StatefulSet loses neither its name nor its data if it is replaced.
+    const isNumbered = before.metadata.ownerReferences?.some(({ kind }) => kind === 'StatefulSet');
+    if (isKilled && isNumbered && mainOf(before)!.restartCount > 0) await this.#delete(1);
+    else if (isKilled) await this.#setImages(imageOf);
+    this.#options.onReleased();
+    await this.#until('start', START_MS_MAX, () => hasStartedSince(this.pod!, before));
     this.#ordered = 'running';
-    this.#options.onStarted?.(this.name);
-    await this.see(this.#current);
+    this.see(this.pod!, false);
   }
 
   async pause(): Promise<void> {
-    this.#paused = (await this.#shell('echo /proc/[0-9]*; kill -STOP -1')).split(' ');
+    await signalPod(this.#api, this.pod!.metadata.name, 'stop');
     this.#ordered = 'paused';
   }
 
   async resume(): Promise<void> {
-    await this.#shell('kill -CONT -1');
+    await signalPod(this.#api, this.pod!.metadata.name, 'resume');
     this.#ordered = 'running';
   }
 
   openShell(_: unknown, directory: string): Shell {
-    return podShell(this.#kubectl, this.pod, directory);
+    return podShell(this.#api, this.pod!.metadata.name, mainName(this.pod!), directory);
   }
 
-  /** Call it with each change of the pod, in order. It reports the ends that Gameday has not ordered. */
-  async see(pod: Pod): Promise<void> {
-    const { uid } = (this.#current ?? pod).metadata;
-    const isNew = pod.metadata.uid !== uid;
-    if (isNew && this.#ordered === 'stopped') this.#next = pod;
-    else this.#current = pod;
-    this.supervisor.startedAt ??= Date.parse(this.#main?.state.running?.startedAt ?? '') || undefined;
+  /** Lets Kubernetes replace its pod until the result is disposed. Otherwise that makes the run inconclusive. */
+  expectReplacement(): Disposable {
+    this.#expectedReplacements += 1;
+    const dispose = () => {
+      this.#expectedReplacements -= 1;
+    };
+    return { [Symbol.dispose]: dispose };
+  }
+
+  /** Makes a pod its own. */
+  take(pod: Named<Pod>): void {
+    const { isOfChart, position, address } = this.#options;
+    const former = this.pod;
+    this.pod = pod;
+    this.#exit = undefined;
+    this.log.turnTo(pod.metadata, mainName(pod));
+    if (isOfChart && address) void this.#mark(pod, String(position)).then(() => former && this.#mark(former, null));
+    this.see(pod, false);
+  }
+
+  /** Call it with each change of any pod, in order. It reports the ends that Gameday has not ordered. */
+  see(pod: Named<Pod>, isDeleted: boolean): void {
+    const { uid } = pod.metadata;
+    const stopped = this.#stopped;
+    if (stopped !== undefined && stopped.last.metadata.uid === uid)
+      Object.assign(stopped, { last: pod, isGone: isDeleted });
+    if (uid !== this.pod?.metadata.uid) return;
+    // A pod that is deleted by force has no time of deletion.
+    this.pod = isDeleted ? { ...pod, metadata: { deletionTimestamp: '', ...pod.metadata } } : pod;
+    this.#startedAt ??= Date.parse(mainOf(pod)?.state?.running?.startedAt ?? '') || undefined;
     if (this.#ordered === 'stopped') return;
-    if (!isNew && !isTakenAway(pod)) {
-      for (const container of pod.status.containerStatuses ?? []) await this.#seeContainer(container, pod);
-      return;
+    if (!isLeaving(this.pod)) {
+      for (const container of ownContainers(pod)) void this.#seeContainer(container, pod);
+    } else if (this.#isFirstEnd(uid)) {
+      void this.log.saveToEnd();
+      if (this.#expectedReplacements === 0 && this.#options.isServing()) this.#options.onLost(lossText(pod));
     }
-    if (this.#isFirstEnd(uid))
-      this.#options.onLost('unexpectedly lost its pod, for example because a spot machine was reclaimed');
-    if (isNew) await this.#release();
   }
 
-  async #seeContainer({ name, state, lastState }: ContainerStatus, { spec }: Pod): Promise<void> {
-    const isMain = name === spec.containers[0]!.name;
-    const ending = state.terminated ?? lastState?.terminated;
-    if (isMain && state.running) this.#exit = undefined;
+  async #seeContainer({ name, state, lastState }: ContainerStatus, pod: Named<Pod>): Promise<void> {
+    const isMain = name === mainName(pod);
+    const ending = state?.terminated ?? lastState?.terminated;
+    if (isMain && state?.running) this.#exit = undefined;
     if (ending === undefined || !this.#isFirstEnd(ending.containerID) || !this.#options.isServing()) return;
     const { exitCode: code, reason = '', message = '', finishedAt } = ending;
     if (!OWN_ENDS.includes(reason) || !finishedAt) return this.#options.onLost(`unexpectedly ${endingText(ending)}`);
+    // A liveness probe is meant to end a program that does not answer.
+    const wasPaused = this.#ordered === 'paused';
     const status = { code, signal: null, isOutOfMemory: reason === 'OOMKilled' };
     if (isMain) {
-      if (!state.running) this.#exit = status;
-      await this.log.save(['--previous']);
-      if (state.terminated) await this.log.save();
+      if (!state?.running && !wasPaused) this.#exit = status;
+      await this.log.save('previous');
+      if (state?.terminated) await this.log.save();
     }
     const details = {
       at: Date.parse(finishedAt),
       wasRestarted: true,
-      ...(!isMain && { name: `${name} of ${this.name}`, cause: causeIn(message) }),
+      ...(!isMain && { name: `${name} of ${this.label}`, cause: causeIn(message) }),
     };
-    for (const listener of this.#listeners) listener(status, details);
+    if (!wasPaused) for (const listener of this.#listeners) listener(status, details);
   }
 
   #isFirstEnd(id: string | undefined): boolean {
@@ -188,78 +235,87 @@ export class PodMember implements Member {
     return isFirst;
   }
 
-  get #main(): ContainerStatus | undefined {
-    const pod = this.#current;
-    return pod?.status.containerStatuses?.find(({ name }) => name === pod.spec.containers[0]!.name);
-  }
-
-  /** In the script, the target -1 of `kill` is every process of the pod except the shell and process 1, which holds the namespaces. */
-  async #shell(script: string, words: readonly string[] = []): Promise<string> {
-    return (await this.#kubectl.run(['exec', this.pod, '--', 'sh', '-c', script, 'sh', ...words])).trim();
-  }
-
-  async #delete(graceSeconds: number): Promise<void> {
+  #noteStop(isKilled: boolean): void {
+    const pod = this.pod!;
+    this.#stopped = { before: pod, last: pod, isKilled };
     this.#ordered = 'stopped';
-    this.#isKilled = false;
     this.#exit = undefined;
+    for (const { containerID } of ownContainers(pod)) this.#ended.add(containerID);
+  }
+
+  async #delete(gracePeriodSeconds: number): Promise<void> {
+    const { name, uid } = this.pod!.metadata;
+    this.#ended.add(uid);
     // The log goes with the pod.
-    void this.log.save(['--follow'], graceSeconds * 1000);
-    await this.#kubectl.run(['delete', 'pod', this.pod, `--grace-period=${graceSeconds}`, '--wait=false']);
+    void this.log.saveToEnd();
+    await this.#api.ask(`pods/${name}`, { method: 'DELETE', body: { gracePeriodSeconds } });
   }
 
-  async #release(): Promise<void> {
-    this.log.renew();
-    await this.#kubectl.patch('pod', this.pod, { spec: { schedulingGates: null } });
+  #setImages(imageOf: (container: string) => string): Promise<unknown> {
+    const { metadata, spec } = this.pod!;
+    const containers = spec!.containers.map(({ name }) => ({ name, image: imageOf(name) }));
+    return this.#api.ask(`pods/${metadata.name}`, { method: 'PATCH', body: { spec: { containers } } });
   }
 
-  #untilEnded(graceMs: number): Promise<unknown> {
-    return this.#until('end', graceMs + REMOVAL_MS_MAX, () => this.#main?.state.terminated ?? this.#next);
+  /** The id keeps the label from a later pod of the same name. A pod that has gone needs none. */
+  async #mark({ metadata: { name, uid } }: Named<Pod>, position: string | null): Promise<void> {
+    const body = { metadata: { uid, labels: { [MEMBER_LABEL]: position } } };
+    await this.#api.ask(`pods/${name}`, { method: 'PATCH', body }).catch(() => undefined);
+  }
+
+  /** Resolves with the exit code, unless the pod has gone without one. */
+  async #untilEnded(graceMs: number): Promise<number | undefined> {
+    const stopped = this.#stopped!;
+    const { containerID } = mainOf(stopped.before) ?? {};
+    const ending = () => {
+      const { state, lastState } = mainOf(stopped.last) ?? {};
+      return [state?.terminated, lastState?.terminated].find((each) => each?.containerID === containerID);
+    };
+    await this.#until('end', graceMs + END_MS_MAX, () => ending() ?? stopped.isGone);
+    return ending()?.exitCode;
   }
 
   #until<T>(what: string, withinMs: number, condition: () => T) {
-    return until(condition, { withinMs, everyMs: 20, what: `the ${what} of the pod ${this.pod}` });
+    return until(condition, { withinMs, everyMs: 20, what: `the ${what} of the pod of ${this.label}` });
   }
 }
 
-/** Whether the rest of the start is up to the pod's own programs. */
-function hasStarted({ status: { containerStatuses = [], initContainerStatuses = [] } }: Pod): boolean {
-  return [...initContainerStatuses, ...containerStatuses].some(
-    ({ state, restartCount }) => !state.waiting || restartCount > 0,
-  );
-}
-
 /** Whether the cluster is deleting or evicting the pod. */
-function isTakenAway({ metadata, status }: Pod): boolean {
-  const isDisrupted = status.conditions?.some((each) => each.type === 'DisruptionTarget' && each.status === 'True');
-  return metadata.deletionTimestamp !== undefined || status.phase === 'Failed' || isDisrupted === true;
+export function isLeaving({ metadata, status }: Pod): boolean {
+  return metadata?.deletionTimestamp !== undefined || status?.phase === 'Failed';
 }
 
-/** @param directory where the commands expect their `files` */
-function podShell(kubectl: Kubectl, pod: string, directory: string): Shell {
-  return async (commands, { logFile, withinSeconds, signal, failure }) => {
-    for (const step of commands) {
-      const limited = withTimeLimit(signal, withinSeconds * 1000);
-      // The script goes through stdin, because the cluster may log the arguments of `exec`.
-      const child = kubectl.spawn(['exec', '--stdin', pod, '--', 'sh', '-e'], limited);
-      child.stdin.end(scriptOf(step, directory).replaceAll(directory, DIRECTORY_IN_POD));
-      const closed = once(child, 'close').catch(() => undefined);
-      const [output, complaint] = await Promise.all([text(child.stdout), text(child.stderr), closed]);
-      appendFileSync(logFile, `[gameday] set-up: ${shellWord(step.command)}\n${mask(output + complaint, 'values')}`);
-      signal.throwIfAborted();
-      if (child.exitCode === 0) continue;
-      const how = limited.aborted ? `did not finish within ${withinSeconds} s` : `exited with code ${child.exitCode}`;
-      const cause = causeIn(output || complaint);
-      throw failure(`${step.command} ${how} in the pod ${pod}${cause ? `: ${cause}` : ''}`, limited.aborted);
-    }
-  };
+function lossText({ status }: Pod): string {
+  const disruption = status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
+  const why = status?.message ?? disruption?.message;
+  return `unexpectedly lost its pod${why ? `: ${why}` : ', for example because a spot machine was reclaimed'}`;
 }
 
-function scriptOf({ command, arguments: words, environment, files = {} }: NodeCommand, directory: string): string {
-  const line = (...all: string[]) => all.map((word) => `'${word.replaceAll("'", `'\\''`)}'`).join(' ');
-  const writes = Object.entries(files).flatMap(([name, content]) => [
-    line('mkdir', '-p', dirname(join(directory, name))),
-    `${line('printf', '%s', content)} >${line(join(directory, name))}`,
-  ]);
-  const variables = Object.entries(environment).map((pair) => pair.join('='));
-  return ['exec 2>&1', ...writes, `${line('exec', 'env', ...variables, command, ...words)} </dev/null\n`].join('\n');
+function mainName({ metadata, spec }: Pod): string {
+  return metadata?.annotations?.['kubectl.kubernetes.io/default-container'] ?? spec!.containers[0]!.name;
+}
+
+function mainOf(pod: Pod): ContainerStatus | undefined {
+  return pod.status?.containerStatuses?.find(({ name }) => name === mainName(pod));
+}
+
+/** The containers that are meant to keep running, without Gameday's. */
+function ownContainers({ spec, status }: Pod): ContainerStatus[] {
+  const sidecars = (spec!.initContainers ?? []).filter(({ name, restartPolicy }) => restartPolicy && name !== GAMEDAY);
+  const ofSidecars = status?.initContainerStatuses?.filter((each) => sidecars.some(({ name }) => name === each.name));
+  return [...(status?.containerStatuses ?? []), ...(ofSidecars ?? [])];
+}
+
+function hasPorts({ spec }: Pod): boolean {
+  return spec!.containers.some(({ ports }) => (ports ?? []).length > 0);
+}
+
+/** Whether the rest of the start is up to the pod's own programs. */
+function hasStartedSince(pod: Named<Pod>, before: Named<Pod>): boolean {
+  if (isLeaving(pod)) return false;
+  if (pod.metadata.uid === before.metadata.uid) return mainOf(pod)!.containerID !== mainOf(before)!.containerID;
+  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
+  return [...initContainerStatuses, ...containerStatuses].some(
+    ({ name, state, restartCount }) => name !== GAMEDAY && (!state?.waiting || restartCount > 0),
+  );
 }

@@ -1,8 +1,9 @@
 /** `runner_main.ts FOLDER`: waits for an order in the folder, loads, breaks and watches the nodes, and stays until its results are fetched. */
 
-import { existsSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, join } from 'node:path';
+import { rootCertificates } from 'node:tls';
 import { memoryLimitBytes } from '../../../../basics/memory_limit.ts';
 import { knownSecrets } from '../../../../basics/secrets/mask.ts';
 import { until } from '../../../../basics/until.ts';
@@ -17,16 +18,24 @@ import { withWorkloadCheckers } from '../../../inputs/scenario/workload.ts';
 import { errorRecord } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { runLive, runRegistry } from '../../../run/index.ts';
-import { Kubectl } from '../kubectl.ts';
-import { inPods } from '../manifest.ts';
+import { inChart, inPods } from '../manifest.ts';
 import { type Order, WORK } from '../order.ts';
+import { Api } from './api.ts';
 import { podDriver } from './driver.ts';
 import { LinkServer } from './link_server.ts';
+import { PodRoster } from './pod_roster.ts';
+import { Watched } from './watched.ts';
 
 const work = process.argv[2]!;
 
 // Process 1 has no default action for SIGTERM.
 process.on('SIGTERM', () => process.exit(143));
+process.env.PATH = [join(work, WORK.programs), process.env.PATH].join(delimiter);
+// The image of Node has no certificates for k6 and Prometheus.
+process.env.SSL_CERT_FILE ??= join(work, 'certificates.pem');
+writeFileSync(join(work, 'certificates.pem'), rootCertificates.join('\n'));
+const api = new Api();
+const roster = new PodRoster(api, await Watched.open(api, 'pods', new AbortController().signal));
 await until(() => existsSync(join(work, WORK.order)), { withinMs: Number.POSITIVE_INFINITY, everyMs: 100 });
 await runOrder(JSON.parse(readFileSync(join(work, WORK.order), 'utf8')) as Order);
 console.log(`the run is over, and its results are in ${join(work, WORK.run)}`);
@@ -46,7 +55,7 @@ async function runOrder(order: Order): Promise<void> {
     early.abort();
   });
   try {
-    const tools = await obtain(['k6', 'prometheus', 'kubectl']);
+    const tools = await obtain(['k6', 'prometheus']);
     journal.update({
       tools: { ...record.tools, k6: tools.get('k6')!.version, prometheus: tools.get('prometheus')!.version },
       runtime: {
@@ -66,8 +75,10 @@ async function runOrder(order: Order): Promise<void> {
       signal: new AbortController().signal,
       cutShort: order.mayEndEarly ? early.signal : undefined,
     };
-    const kubectl = new Kubectl(tools.get('kubectl')!.path, undefined, record.kubernetes!.namespace);
-    await runLive({ options, journal, registry: runRegistry(journal.directory), tools }, podDriver(kubectl, order));
+    await runLive(
+      { options, journal, registry: runRegistry(journal.directory), tools },
+      podDriver({ api, roster }, order),
+    );
   } catch (error) {
     journal.update({ error: errorRecord(error) });
   }
@@ -76,17 +87,14 @@ async function runOrder(order: Order): Promise<void> {
   journal.enter('done');
 }
 
-async function loadedScenario({ record, root, links }: Order): Promise<LoadedScenario> {
+async function loadedScenario({ record, root, chart, kubernetes }: Order): Promise<LoadedScenario> {
   const { scenario, manifestFile, scenarioPath } = record;
-  for (const [path, target] of Object.entries(links).filter(([path]) => !existsSync(sent(path)))) {
-    mkdirSync(dirname(sent(path)), { recursive: true });
-    symlinkSync(sent(target), sent(path));
-  }
   const systems = await (manifestFile === undefined
     ? Systems.project(sent(root))
     : Systems.file(sent(manifestFile), work));
   // The runner need not obtain the manifest's tools, since the nodes' images have them.
-  const written = { ...inPods(await systems.manifest(scenario.system)), tools: [] };
+  const own = { ...(await systems.manifest(scenario.system)), tools: [], kubernetes };
+  const written = chart === undefined ? inPods(own) : inChart(own, chart);
   const { workload } = scenario.load;
   const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
   return { scenario, manifest, home: systems.home, file: scenarioPath, warnings: [] };

@@ -1,0 +1,115 @@
+/** Leads a team's script to the Services of the copy, which it then reaches as other pods do. */
+
+import type { Service } from 'kubernetes-types/core/v1.d.ts';
+import type { Ingress } from 'kubernetes-types/networking/v1.d.ts';
+import { entryOf } from '../../../inputs/kubernetes/entry.ts';
+import { workloadsBehind, workloadsOf } from '../../../inputs/kubernetes/workloads.ts';
+import { scriptFile } from '../../../inputs/scenario/script_file.ts';
+import type { Front } from '../../../members/front.ts';
+import { type Named, ofKind } from '../../../model/kubernetes.ts';
+import { type HostPort, hostPortOf, isLocalName, type RoutesRecord } from '../../../model/routes.ts';
+import { addressValues, addressVariablesIn } from '../../../programs/k6/address_variables.ts';
+import { isOwnScript } from '../../../programs/k6/entry.ts';
+import { codeOf } from '../../../programs/k6/imports.ts';
+import { namedAddresses, variableAddress } from '../../../programs/k6/named_hosts.ts';
+import type { WithChart } from '../manifest.ts';
+import type { PodCopy } from './pod_copy.ts';
+
+interface Destination {
+  readonly service: Named<Service>;
+  readonly port: number;
+}
+
+/** Returns undefined if the load goes to each node by itself, as that of a workload does. Records the routes. */
+export async function openFront({ api, run }: Pick<PodCopy, 'api' | 'run'>): Promise<Front | undefined> {
+  const { home, scenario } = run.options.loaded;
+  const manifest: WithChart = run.options.loaded.manifest;
+  const script = scriptFile(home, scenario.load);
+  const isForGameday = isOwnScript(script, run.options.root) || codeOf(script).names.includes('GAMEDAY_LOAD');
+  if (manifest.chart === undefined || isForGameday || scenario.load.via !== undefined) return undefined;
+  const { items } = await api.ask<{ items: Named<Service>[] }>('services');
+  const planned = planFront(script, manifest, items);
+  run.journal.update({ routes: planned?.routes });
+  return planned?.front;
+}
+
+/** @param services those of the copy, with their addresses */
+export function planFront(script: string, manifest: WithChart, services: readonly Named<Service>[]) {
+  const { chart, kubernetes, environment = {} } = manifest;
+  const entry = entryOf(chart!, kubernetes!);
+  const map = destinationsOf(services, manifest);
+  const main = entry && map.get(`${entry.service}:${entry.port}`);
+  // A headless Service has no address of its own.
+  if (main === undefined) return undefined;
+  const code = codeOf(script);
+  const variables = addressVariablesIn(code).filter(({ name }) => environment[name] === undefined);
+  const defaults = Object.fromEntries(variables.map(({ name, fallback = '' }) => [name, fallback]));
+  const written = (variables[0] && variableAddress(code, variables[0].name, defaults)) ?? '';
+  const called = namedAddresses(code, { ...environment });
+  const places = called.filter(isPlain).flatMap((address) => hostPortOf(address) ?? []);
+  // The service may check the name by which it is called, so the script keeps the names that the team uses for it.
+  const own = ownPlaces(places, hostPortOf(written), ingressHosts(manifest));
+  for (const place of own) if (!map.has(keyOf(place))) map.set(keyOf(place), main);
+  const keepsValue = isPlain(written) && hostPortOf(written) !== undefined && map.has(keyOf(hostPortOf(written)!));
+  const origin = `${main.port === 443 ? 'https' : 'http'}://${entry!.service}:${main.port}`;
+  const front: Front = {
+    values: [keepsValue ? defaults : addressValues(variables, origin)],
+    hosts: Object.fromEntries([...map].map(([key, { service, port }]) => [key, `${service.spec!.clusterIP}:${port}`])),
+    named: [],
+    warnings: [],
+  };
+  return { front, routes: routesOf(map, main, manifest) };
+}
+
+/** Lists the Services under all names that they have at home. */
+function destinationsOf(services: readonly Named<Service>[], { chart }: WithChart): Map<string, Destination> {
+  const names = ofKind(chart!.objects, 'Service').map(({ metadata }) => metadata.name);
+  const suffixes = ['', ...['', '.svc', '.svc.cluster.local'].map((end) => `.${chart!.namespace}${end}`)];
+  const reachable = services.filter(
+    ({ metadata, spec }) => names.includes(metadata.name) && spec!.clusterIP !== 'None',
+  );
+  return new Map(
+    reachable.flatMap((service) =>
+      (service.spec!.ports ?? []).flatMap(({ port }) =>
+        suffixes.map((suffix) => [`${service.metadata.name}${suffix}:${port}`, { service, port }] as const),
+      ),
+    ),
+  );
+}
+
+/** The addresses that mean the entry: the Ingress's hosts, and the one on this machine if the script has no other. */
+function ownPlaces(places: readonly HostPort[], main: HostPort | undefined, hosts: readonly string[]): HostPort[] {
+  const local = [
+    ...new Map(places.filter(({ host }) => isLocalName(host)).map((each) => [keyOf(each), each])).values(),
+  ];
+  const ofMachine =
+    main === undefined
+      ? local.slice(0, local.length === 1 ? 1 : 0)
+      : local.filter((each) => keyOf(each) === keyOf(main));
+  return [...places.filter(({ host }) => hosts.includes(host)), ...ofMachine];
+}
+
+function ingressHosts({ chart }: WithChart): string[] {
+  const rules = ofKind<Ingress>(chart!.objects, 'Ingress').flatMap(({ spec }) => spec?.rules ?? []);
+  return rules.flatMap(({ host }) => host ?? []);
+}
+
+function routesOf(
+  map: ReadonlyMap<string, Destination>,
+  main: Destination,
+  { chart, kubernetes }: WithChart,
+): RoutesRecord {
+  const workloads = workloadsOf(chart!.objects);
+  const behind = ({ service }: Destination) => workloadsBehind(service, workloads)[0]?.name ?? service.metadata.name;
+  const all = [...map].map(([address, destination]) => ({ address, service: behind(destination) }));
+  return { all, tested: [...new Set([behind(main), ...(kubernetes!.tested ?? [])])] };
+}
+
+/** The copy has no Ingress that could end TLS. */
+function isPlain(address: string): boolean {
+  return !/^(https|wss):/i.test(address);
+}
+
+function keyOf({ host, port }: HostPort): string {
+  return `${host}:${port}`;
+}

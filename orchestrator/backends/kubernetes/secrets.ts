@@ -1,1 +1,0 @@
-export { learnObjects } from '../../inputs/secrets/kubernetes.ts';
