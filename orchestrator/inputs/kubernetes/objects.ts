@@ -12,7 +12,7 @@ export interface SourcedObject {
   readonly source: string;
 }
 
-const MANIFEST_FILE = /\.(ya?ml|json)$/;
+export const MANIFEST_FILE = /\.(ya?ml|json)$/;
 
 /** Kubernetes reads YAML 1.1, but takes dates and times such as `12:30` as text. */
 function withoutTimes(tags: Tags): Tags {
