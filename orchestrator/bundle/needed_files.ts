@@ -10,6 +10,7 @@ import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { isSecretFile, secretCells, secretFilesOfSettings } from '../../basics/secrets/secret_files.ts';
+import { KUSTOMIZATIONS } from '../inputs/kubernetes/render.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { classPathOf, pathsIn } from './command_files.ts';
 import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';
@@ -35,6 +36,8 @@ const MODULE_ENDINGS = ['.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/in
 const WITHOUT_EFFECT = /^\s*(#|\/\/|\/?\*|(import|export) type ).*|\s(#|\/\/) .*/gm;
 /** A build context, or the source of a bind mount. */
 const COMPOSE_FOLDER = /(?:\b(?:build|context|source)"?:[ \t]*["']?|[\s"'[](?=\.[./:]))([\w./@-]+)/g;
+/** The value of `kubernetes.path` in a manifest. */
+const CHART_PATHS = /\bkubernetes: *\{.*?\bpath: *(\[.*?\]|[^,}]+)/s;
 const BESIDE_COMPOSE = [
   '.env',
   ...['compose', 'docker-compose'].flatMap((name) => [`${name}.override.yml`, `${name}.override.yaml`]),
@@ -85,6 +88,7 @@ export class NeededFiles {
       this.#followClassPath(code.replaceAll('\n', ' '));
       for (const jar of pathsIn(code).filter((path) => path.endsWith('.jar'))) this.#followWord(jar);
     }
+    for (const word of wordsOf(CHART_PATHS.exec(code)?.[1] ?? '')) this.#addChart(resolve(this.#home, word));
     if (!/\.ya?ml$/.test(file) || !/^services:|"services":/m.test(code)) return;
     for (const name of BESIDE_COMPOSE) this.follow(join(dirname(file), name));
     for (const [, name] of code.matchAll(COMPOSE_FOLDER))
@@ -95,6 +99,17 @@ export class NeededFiles {
   followCommand(words: readonly string[]): void {
     for (const name of words.flatMap((word) => pathsIn(word.replace(/^[\w.-]+=/, '')))) this.#followWord(name);
     this.#followClassPath(words.join(' '));
+  }
+
+  /** Adds a chart's folder, and what a kustomization takes from outside it. */
+  #addChart(path: string, seen = new Set<string>()): void {
+    if (seen.has(path)) return;
+    seen.add(path);
+    this.add(path);
+    this.addFolder(path);
+    const text = KUSTOMIZATIONS.map((name) => this.files.get(join(path, name))?.text ?? '').join('\n');
+    for (const word of wordsOf(text.replace(WITHOUT_EFFECT, '')))
+      if (/^\.\.\/|^\.\.$/.test(word)) this.#addChart(resolve(path, word), seen);
   }
 
   #followClassPath(text: string): void {

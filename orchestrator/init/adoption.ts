@@ -87,7 +87,8 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
   const scripts = rankScripts(repository.scripts(), { project, targets }, home);
   const script = request.wantsScript ? undefined : (request.script ?? scripts[0]?.file);
   const loaded = project === undefined ? [] : mountedRules(project);
-  const ruleFiles = request.rules ?? (loaded.length > 0 ? loaded : repository.ruleFiles()).filter(lackedBy(request));
+  const named = request.rules?.filter((file) => !chart || !hasRulesOf(chart, file, 'expression'));
+  const ruleFiles = named ?? (loaded.length > 0 ? loaded : repository.ruleFiles()).filter(lackedBy(request));
   const rules = [...readTeamRules(ruleFiles), ...(chart?.rules ?? [])];
   const dashboards = chooseDashboards(repository, project).filter((file) => !chart || !hasDashboardOf(chart, file));
   const otherScripts = scripts.filter(({ file, isUsable }) => isUsable && file !== script).map(({ file }) => file);
@@ -110,11 +111,11 @@ export async function adopt(request: AdoptionRequest, repository: Repository): P
 }
 
 /**
- * Returns the path and the job with which the team's Prometheus scrapes the application's port. Otherwise it returns the
+ * Returns the path and the job with which the team's Prometheus or chart scrapes the application. Otherwise it returns the
  * usual path, and the most frequent job of the rules, unless the application can only push.
  */
 function metricsOutside(
-  { targets, metricsPath }: AdoptionRequest,
+  { targets, metricsPath, chart }: AdoptionRequest,
   repository: Repository,
   { script, rules }: Found,
 ): Pick<Adoption, 'metrics' | 'pushes' | 'prometheus'> {
@@ -123,9 +124,9 @@ function metricsOutside(
   const pushing = { pushes: canPush || prometheus !== undefined, prometheus };
   const address = targets?.[0] ?? (script && localAddress(script));
   const scraped = address === undefined ? undefined : scrapeAt(address, repository);
-  const known = scraped?.path ?? metricsPath;
+  const known = scraped?.path ?? metricsPath ?? chart?.targets[0]?.__metrics_path__;
   if (known === undefined && (rules.length === 0 || (canPush && !canServe))) return pushing;
-  const job = scraped?.labels.job ?? jobsNamedBy(rules)[0];
+  const job = scraped?.labels.job ?? chart?.targets[0]?.job ?? jobsNamedBy(rules)[0];
   return {
     ...pushing,
     metrics: { path: known ?? usualPath, ...(job !== undefined && job !== 'gameday' && { job }) },
@@ -144,7 +145,7 @@ function scrapeAt(url: string, repository: Repository) {
 }
 
 function lackedBy({ chart, home }: AdoptionRequest): (ruleFile: string) => boolean {
-  return (file) => chart === undefined || !(isPartOf(chart, file, home) || hasRulesOf(chart, file));
+  return (file) => chart === undefined || !(isPartOf(chart, file, home) || hasRulesOf(chart, file, 'name'));
 }
 
 function unusedRules(request: AdoptionRequest, repository: Repository, used: readonly string[]): string[] {
@@ -212,7 +213,9 @@ async function inCompose(
   // The manifest's `metrics` says that every node serves them.
   const paths = nodes.map(({ service }) => jobs.find((job) => job.service === service)?.path);
   const scrapedPath = paths.includes(undefined) ? undefined : paths[0];
-  const metricsPath = guessesMetrics ? (request.metricsPath ?? usualPath) : scrapedPath;
+  const metricsPath = guessesMetrics
+    ? (request.metricsPath ?? request.chart?.targets[0]?.__metrics_path__ ?? usualPath)
+    : scrapedPath;
   const metrics = metricsPath === undefined ? undefined : { path: metricsPath };
   const layout = layoutOf(project, prometheus, { compose, metrics });
   const stray = chosen === undefined ? strayAddress(project, script) : undefined;
@@ -297,7 +300,7 @@ export function unfitAlerts(rules: readonly FileRule[]): AlertNotJudged[] {
 }
 
 /** Returns no selector for an expression that cannot be read. `gameday check` and a run say what is wrong with it. */
-function selectorsIn(expr: string): readonly Selector[] {
+export function selectorsIn(expr: string): readonly Selector[] {
   const expression = readExpression(expr);
   return expression.unreadAt === undefined ? selectorsOf(expression) : [];
 }

@@ -6,12 +6,17 @@ import type { KubernetesChart } from '../../api/kubernetes.ts';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
+import { entryOf } from '../inputs/kubernetes/entry.ts';
 import { type MonitoringFile, monitoringFiles } from '../inputs/kubernetes/monitoring_files.ts';
+import { madeUpCluster } from '../inputs/kubernetes/monitors/made_up.ts';
+import { jobsOfChart } from '../inputs/kubernetes/monitors/plan.ts';
+import { type PodTarget, targetsOf } from '../inputs/kubernetes/monitors/targets.ts';
 import { isHelmChart, obtainRenderers, type Rendered, renderChart } from '../inputs/kubernetes/render.ts';
 import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
 import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
+import type { Labels } from '../model/kubernetes.ts';
 import { chartCandidates } from './chart_search.ts';
 import { monitoringSwitches, switchedOn, valuesFiles, withValuesFile } from './chart_values.ts';
 import { type Destination, type InitOptions, pathWord } from './options.ts';
@@ -26,6 +31,8 @@ export interface AdoptedChart {
   readonly rendered: Rendered;
   readonly rules: readonly FileRule[];
   readonly dashboards: readonly MonitoringFile[];
+  /** The labels of what the chart's monitors scrape. The tested workloads come first. */
+  readonly targets: readonly Labels[];
   readonly notes: readonly string[];
 }
 
@@ -111,15 +118,15 @@ async function read(paths: readonly string[], destination: Destination, flags: I
     ...(helm !== undefined && rules.length === 0 ? [NO_RULES] : []),
     ...notUsed(unused, '--values', destination),
   ];
-  return {
-    field,
-    paths,
-    values,
-    rendered,
-    rules,
-    dashboards: files.filter(({ kind }) => kind === 'dashboards'),
-    notes,
-  };
+  const dashboards = files.filter(({ kind }) => kind === 'dashboards');
+  return { field, paths, values, rendered, rules, dashboards, targets: scrapedBy(rendered, field), notes };
+}
+
+function scrapedBy(rendered: Rendered, field: KubernetesChart): Labels[] {
+  const tested = entryOf(rendered, field)?.tested ?? [];
+  const isTested = ({ pod }: PodTarget) => Number(tested.includes(pod.metadata.generateName!));
+  const targets = targetsOf(jobsOfChart(rendered, field), madeUpCluster(rendered));
+  return targets.sort((a, b) => isTested(b) - isTested(a)).map(({ labels }) => labels);
 }
 
 function rulesIn(source: { readonly name: string; readonly text: string }): FileRule[] {
@@ -127,10 +134,10 @@ function rulesIn(source: { readonly name: string; readonly text: string }): File
 }
 
 /** Whether the chart deploys each rule of a file, which would then be judged twice. */
-export function hasRulesOf({ rules }: AdoptedChart, file: string): boolean {
+export function hasRulesOf({ rules }: AdoptedChart, file: string, by: 'name' | 'expression'): boolean {
   const own = rulesIn({ name: file, text: readOrEmpty(file) });
-  const isDeployed = ({ alert, record }: FileRule) =>
-    rules.some((rule) => rule.alert === alert && rule.record === record);
+  const keyOf = ({ alert, record, expr }: FileRule) => [alert, record, by === 'name' ? '' : expr.trim()].join();
+  const isDeployed = (rule: FileRule) => rules.map(keyOf).includes(keyOf(rule));
   return own.length > 0 && own.every(isDeployed);
 }
 

@@ -5,11 +5,13 @@ import { counted } from '../../basics/counted.ts';
 import { listText } from '../../basics/list_text.ts';
 import { isJob } from '../inputs/compose/members.ts';
 import { entryOf } from '../inputs/kubernetes/entry.ts';
+import { clusterNeed } from '../inputs/kubernetes/monitors/cluster_series.ts';
 import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
+import type { FileRule } from '../inputs/rules/file.ts';
 import { lackingAlerts, notJudgedLine } from '../inputs/rules/lacks.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { addressVariables } from '../programs/k6/address_variables.ts';
-import type { Adoption } from './adoption.ts';
+import { type Adoption, selectorsIn } from './adoption.ts';
 import type { AdoptedChart } from './chart.ts';
 import { calledEntries } from './entry_choice.ts';
 import { pathWord, type Surroundings } from './options.ts';
@@ -31,10 +33,12 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   if (chart !== undefined) rows.push(['chart', chartText(chart, paths)]);
   rows.push(['load', `${paths([script])}${loadText(adoption)}`]);
   const ofNodes = metrics && [{ path: metrics.path, labels: { job: metrics.job ?? system, instance: 'node' } }];
-  const scrapes = layout?.scrapes ?? ofNodes ?? [];
+  const prometheus = compose?.prometheus ?? adoption.prometheus;
+  const ofChart = chart?.targets.map((labels) => ({ path: labels.__metrics_path__, labels })) ?? [];
+  const isByChart = ofChart.length > 0 && metrics !== undefined && compose?.prometheus === undefined;
+  const scrapes = isByChart ? ofChart : (layout?.scrapes ?? ofNodes ?? []);
   const jobs = [...new Set(scrapes.map(({ labels, path }) => `${path} as job="${labels.job}"`))];
   const sources = [...jobs, ...(pushes ? ['what is pushed by OTLP or remote write'] : [])];
-  const prometheus = compose?.prometheus ?? adoption.prometheus;
   if (sources.length > 0)
     rows.push(['metrics', `${listText(sources)}${prometheus ? `, from ${paths([prometheus])}` : ''}`]);
   const places = [...(chart?.rules.length ? ['the chart'] : []), ...ruleFiles.map((file) => paths([file]))];
@@ -52,14 +56,21 @@ export function summarize(surroundings: Surroundings, system: string, adoption: 
   if (breakable !== undefined) rows.push(['faults', `can target ${listText(breakable)}`]);
   if (adoption.targets === undefined)
     rows.push(['outside', layout === undefined && !isChartAlone ? OUTSIDE_PROCESSES : OUTSIDE_COPY]);
-  // The chart's monitors decide on the labels, and `check` asks them.
-  if (chart !== undefined) return { rows, notes };
   const ofAgents = layout?.scrapeSources.ofAgents?.map(({ job, address = '' }) => ({ job, instance: address })) ?? [];
-  const targets = [...scrapes.map(({ labels }) => labels), ...ofAgents];
+  const targets = [...scrapes.map(({ labels }) => labels), ...ofAgents, ...(chart?.targets ?? [])];
   const scrapeConfigs = layout?.scrapes.flatMap(({ target }) => (target ? [target.job] : [])) ?? [];
   // Pushed series bring their own job, as those of a job with `honor_labels` do.
-  const lacking = lackingAlerts(rules, targets, pushes ? [{ honor_labels: true }] : scrapeConfigs);
+  const lacking = lackingAlerts(
+    chart ? rules.filter(needsNoCluster) : rules,
+    targets,
+    pushes ? [{ honor_labels: true }] : scrapeConfigs,
+  );
   return { rows, notes: [...notes, ...lackNotes(lacking)] };
+}
+
+/** With a chart, a run leaves out by itself the alerts for which it lacks the cluster's series. */
+function needsNoCluster({ expr }: FileRule): boolean {
+  return !selectorsIn(expr).some(clusterNeed);
 }
 
 function chartText(

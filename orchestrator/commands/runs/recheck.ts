@@ -1,7 +1,8 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { recheckHistory, withCompletedCheckers } from '../../checking/stored_history.ts';
 import { writeRecord } from '../../context/directory.ts';
 import type { StageInput } from '../../context/options.ts';
+import { CHART_FOLDER } from '../../files/data_directory.ts';
 import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
 import { homeHere } from '../../inputs/system_files.ts';
 import { recheckRecoveries } from '../../load/recoveries.ts';
@@ -91,7 +92,8 @@ async function ownCheckersFor(context: Context, flags: SystemFlags, { system, sc
  * Returns the record with the verdict of the rules in the working tree.
  * @throws RULES_INVALID
  */
-async function byCurrentRules({ systems, root, workingDirectory }: Context, input: StageInput) {
+async function byCurrentRules(context: Context, input: StageInput) {
+  const { root, workingDirectory } = context;
   const { record } = input;
   const home = homeHere(root, record, workingDirectory);
   if (home === undefined)
@@ -99,6 +101,11 @@ async function byCurrentRules({ systems, root, workingDirectory }: Context, inpu
       'USAGE',
       `the current rules are those of ${record.manifestFile}, which is not here: run the command in your checkout of that project, or leave out --rules`,
     );
-  const { files = (await systems.manifest(record.system)).files } = record;
+  // Loading the manifest renders its chart again.
+  const isOfChart = record.manifestFile && record.files?.rules.some((file) => file.includes(`/${CHART_FOLDER}/`));
+  const { systems } = isOfChart
+    ? await contextOf(context, { system: join(home, basename(record.manifestFile!)) })
+    : context;
+  const files = (!isOfChart && record.files) || (await systems.manifest(record.system)).files;
   return { ...record, ...(await judgeByCurrentRules({ ...input, record: { ...record, home } }, files)) };
 }
