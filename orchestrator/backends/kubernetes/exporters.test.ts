@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
+import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { leadPods } from './exporters.ts';
-import type { Container } from './types.ts';
 
 const INTAKE = 'http://gameday-intake:4318';
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
@@ -21,14 +21,13 @@ function lead(settings: Partial<Container>) {
     object('Secret', 'vendor', { data: { [ENDPOINT]: Buffer.from(VENDOR).toString('base64') } }),
     object('Service', 'relay', { spec: { selector: { app: 'relay' } } }),
     object('Service', 'tempo', { spec: { selector: { app: 'tempo' } } }),
-    object('NetworkPolicy', 'runner', { spec: { policyTypes: ['Ingress'] } }),
-    object('NetworkPolicy', 'nodes', { spec: { policyTypes: ['Egress'] } }),
+    object('Pod', 'api', { spec: { containers: [api] } }),
+    object('Pod', 'relay', {
+      metadata: { name: 'relay', labels: { app: 'relay' } },
+      spec: { containers: [relay], volumes },
+    }),
   ];
-  const pods = [
-    { name: 'api', spec: { containers: [api] } },
-    { name: 'relay', metadata: { labels: { app: 'relay' } }, spec: { containers: [relay], volumes } },
-  ];
-  return { ...leadPods(objects, pods, []), api, relay, objects };
+  return { ...leadPods(objects, { ports: [] } as never), api, relay, objects };
 }
 
 const endpoint = (value: string) => ({ env: [{ name: ENDPOINT, value }] });
@@ -46,7 +45,7 @@ test.each<[Partial<Container>, string]>([
   expect(lead(settings).api.env!.filter(({ name }) => name === ENDPOINT)).toEqual([{ name: ENDPOINT, value }]);
 });
 
-test("the team's collector sends to the runner, the policies let it, and the run says so", () => {
+test("the team's collector sends to the runner, and the run says so", () => {
   const { relay, objects, notes } = lead({ envFrom: [{ secretRef: { name: 'vendor' } }] });
   expect(relay.args).toEqual([`--config=env:${relay.env![0]!.name}`]);
   expect(relay.env![0]!.value).toContain(INTAKE);
@@ -58,9 +57,9 @@ test("the team's collector sends to the runner, the policies let it, and the run
   ]);
   expect(JSON.stringify(objects[0])).toContain(`url: ${INTAKE}/api/v1/write`);
   const runner = { 'gameday/role': 'runner' };
-  expect(objects.slice(-3)).toMatchObject([
-    { spec: { ingress: [{ ports: [{ port: 4318 }] }] } },
-    { spec: { egress: [{ to: [{ podSelector: { matchLabels: runner } }] }] } },
-    { kind: 'Service', metadata: { name: 'gameday-intake' }, spec: { selector: runner } },
-  ]);
+  expect(objects.at(-1)).toMatchObject({
+    kind: 'Service',
+    metadata: { name: 'gameday-intake' },
+    spec: { selector: runner },
+  });
 });

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { obstaclesOf } from './obstacles.ts';
 
 const pod = (name: string, status: object) =>
-  ({ metadata: { name, uid: name }, status: { phase: 'Pending', ...status } }) as never;
+  ({ metadata: { name, uid: name }, spec: { containers: [] }, status: { phase: 'Pending', ...status } }) as never;
 const unschedulable = (message: string) => ({
   conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message }],
 });
@@ -31,7 +31,7 @@ test.each([
   ],
   [
     unschedulable("0/1 nodes are available: 1 node(s) didn't match Pod's node affinity/selector."),
-    'gameday/pool=nodes',
+    'change its nodeSelector',
     false,
   ],
   [
@@ -56,6 +56,16 @@ test('a node that ended once, or is ready by now, is no obstacle', () => {
   const ended = (restartCount: number) => container({ restartCount, lastState: { terminated: { exitCode: 1 } } });
   const ready = pod('kv-0', { ...ended(5), conditions: [{ type: 'Ready', status: 'True' }] });
   expect(obstaclesOf([ready, pod('kv-1', ended(1))], [event('Pod', 'FailedCreatePodSandBox', 'no IP')])).toEqual([]);
+});
+
+test('a container that exits is given time until it has started after all that it may need', () => {
+  const crashed = (startedAt: string) =>
+    pod('api', container({ restartCount: 3, lastState: { terminated: { exitCode: 1, startedAt } } }));
+  const ready = pod('db', { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: '2026-01-02' }] });
+  const isFinal = (...pods: never[]) => obstaclesOf(pods, [])[0]!.isFinal;
+  expect(isFinal(crashed('2026-01-03'), pod('db', {}))).toBe(false);
+  expect(isFinal(crashed('2026-01-01'), ready)).toBe(false);
+  expect(isFinal(crashed('2026-01-03'), ready)).toBe(true);
 });
 
 test('a quota is final, and an autoscaler that gets no machine may yet get one', () => {

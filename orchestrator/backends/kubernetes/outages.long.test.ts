@@ -122,14 +122,14 @@ test("results that broke off are fetched again; links, and the runner's list of 
 });
 
 test('the wait for the pods outlasts an API server that is away', async () => {
-  const ready = '{"items":[{"status":{"conditions":[{"type":"Ready","status":"True"}]}}]}';
-  const options = { mark: 'm', pods: 1, timeoutMs: 60_000, signal, emit: () => {} };
+  const ready =
+    '{"items":[{"kind":"Pod","metadata":{},"spec":{"restartPolicy":"Always"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}]}';
+  const options = { jobs: [], pods: 1, timeoutMs: 60_000, signal, emit: () => {} };
   await expect(untilReady(kubectl(`$again && echo '${ready}'`), options)).resolves.toBeUndefined();
 });
 
 test('so does the removal, which otherwise says what is left and how to remove it', async () => {
-  const claim = (script: string) =>
-    new Claim(kubectl(script), { runId: 'r', mark: 'm', objects: [], withChaosMesh: false, isNew: true });
+  const claim = (script: string) => new Claim(kubectl(script), { runId: 'r', mark: 'm', objects: [], isNew: true });
   expect(await claim(`$again && echo '{"items":[]}'`).release(signal)).toBeUndefined();
   expect(await claim('exit 1').release(AbortSignal.timeout(500))).toMatch(
     /still in the namespace n .*kubectl --context c delete namespace n$/,

@@ -6,7 +6,9 @@ import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { RunnerInputs } from './runner_inputs.ts';
 
 const SENT = {
-  'package.json': '{}',
+  'package.json': '{"dependencies":{"yaml":"1","gun":"1"}}',
+  'orchestrator/main.ts': '',
+  'node_modules/yaml/package.json': '{}',
   'alerts.yml': '',
   'gameday/system.ts': `import type { X } from 'types';
     import { check } from 'gameday/checkers';
@@ -23,9 +25,11 @@ const SENT = {
 };
 const KEPT = ['.env', 'gameday/.env', 'gameday/.keys/node.pem', 'gameday/dump.sql', 'k6/other.js'];
 
-test('the runner gets the files, packages and variables that the manifest and the script name, and no others', () => {
+test('the runner gets Gameday, and the files, packages and variables that the manifest and the script name, and no others', () => {
   const top = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-inputs-')));
-  const packages = ['types', 'unused', 'gameday', '@db/other'].map((name) => `node_modules/${name}/package.json`);
+  const packages = ['types', 'unused', 'gameday', '@db/other', 'gun'].map(
+    (name) => `node_modules/${name}/package.json`,
+  );
   try {
     for (const [name, text = '{}'] of [...Object.entries(SENT), ...[...KEPT, ...packages].map((name) => [name])]) {
       mkdirSync(dirname(join(top, name!)), { recursive: true });

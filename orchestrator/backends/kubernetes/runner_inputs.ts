@@ -18,8 +18,7 @@ const OF_GAMEDAY = [
 ];
 const NOT_OF_GAMEDAY = ['**/{testing,testdata,templates}/**', '**/*.{md,go,sum}'];
 /** Only the command and the nodes of the four systems use these large packages. */
-export const PACKAGES_NOT_SENT =
-  /^(postman-collection|openapi-sampler|@zip\.js\/.+|gun|@opentelemetry\/(?!api$).+|tar)$/;
+const PACKAGES_NOT_SENT = /^(postman-collection|openapi-sampler|@zip\.js\/.+|gun|@opentelemetry\/(?!api$).+|tar)$/;
 const NOT_OF_PACKAGE = ['**/*.{md,map}', '**/*.d.{ts,mts,cts}'];
 /** Code may compute the names of these, so all are sent. */
 const OF_HOME = ['**/*.{ts,mts,cts,js,mjs,cjs}', 'loadtests/**', `${K6_LIBRARY}/*`];

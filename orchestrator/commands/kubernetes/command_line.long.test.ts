@@ -6,7 +6,7 @@ import { serviceDomain } from '../../backends/kubernetes/pods/domain.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
 test.each([
-  ['run kv/smoke --context prod', '--context needs --backend kubernetes'],
+  ['run kv/smoke --namespace prod', '--namespace needs --context'],
   [
     'run kv/smoke --backend kubernetes --traces 1%',
     'the backend kubernetes cannot run kv-smoke: it does not support --traces',
@@ -20,7 +20,6 @@ test.each([
     'run kv/stall --backend kubernetes',
     /kubernetes cannot run .*: the fault .* is of the kind stall: there is no proxy between pods: use `packet_loss`/,
   ],
-  ['run counter/region-lost --backend kubernetes', 'after "server-dies" a new pod starts during "distance"'],
   ['run kv/smoke --backend kubernetes --nodes 9', 'kv can have 1 to 7'],
   ['run avalanche/smoke --backend kubernetes --nodes 10000', 'need 2000 processes: expected at most 1000'],
   ['kubernetes export kv/leader-kill --image g', 'which node is the leader is known only during a run'],
