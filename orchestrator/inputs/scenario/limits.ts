@@ -84,7 +84,7 @@ export function limitsOf(manifest: WithContainers, alerts: Iterable<JudgedRule>,
       `no \`metrics\`: nothing is scraped, so alerts on the nodes have only what is pushed${alertsNeeding(isNodeMetric)}`,
     ],
     [
-      hasOnlyHttp && manifest.compose === undefined && manifest.paths?.ready === undefined,
+      hasOnlyHttp && (compose ?? containers) === undefined && manifest.paths?.ready === undefined,
       'no `paths.ready`: a node counts as ready when it accepts a TCP connection',
     ],
     [

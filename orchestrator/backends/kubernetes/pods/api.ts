@@ -85,6 +85,7 @@ export class Api {
     return (await json(await this.open(path, call))) as T;
   }
 
+  /** The signal also ends a program's connection after it has begun. */
   async exec(pod: string, container: string, words: readonly string[], signal?: AbortSignal): Promise<Execution> {
     const query = new URLSearchParams({ container, stdin: 'true', stdout: 'true', stderr: 'true' });
     for (const word of words) query.append('command', word);
@@ -92,6 +93,7 @@ export class Api {
     const socket = new WebSocket(url, 'v5.channel.k8s.io', { ca: this.#ca, headers: credentials(), signal });
     const execution = executionOver(socket);
     await once(socket, 'open');
+    signal?.addEventListener('abort', execution.close, { once: true });
     return execution;
   }
 

@@ -1,5 +1,6 @@
 /** Runs commands in a pod: signals from its sidecar, and the manifest's `setUpCluster` in its own container. */
 
+import { once } from 'node:events';
 import { appendFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -30,21 +31,39 @@ others() {
 /** A process may fork while the others are stopped, so this goes on until none is left. */
 const STOP = `tries=0
 while left=$(others '[TZX]') && [ -n "$left" ]; do
-  [ $((tries += 1)) -le 100 ] || { kill -STOP $left; exit 1; }
+  [ $((tries += 1)) -le 100 ] || { kill -STOP $left; echo "process $left keeps running" >&2; exit 1; }
   kill -STOP $left 2>/dev/null; sleep 0.02
 done`;
 
-const SCRIPTS = {
-  stop: STOP,
-  kill: `kill -KILL $(others '[ZX]') 2>/dev/null; true`,
-  resume: `kill -CONT $(others '[ZX]') 2>/dev/null; true`,
-};
+const signalAll = (signal: string) => `kill -${signal} $(others '[ZX]') 2>/dev/null; true`;
 
-/** Signals all processes of the pod, whatever its images have. Rejects if one cannot be stopped. */
-export async function signalPod(api: Api, pod: string, action: keyof typeof SCRIPTS): Promise<void> {
-  const script = `${OTHERS}\n${SCRIPTS[action]}`;
-  const { code, output } = await runScript(api, pod, GAMEDAY, script, AbortSignal.timeout(SIGNAL_MS_MAX));
-  if (code !== 0) throw new Error(`could not ${action} the processes of the pod ${pod}: ${output.trim()}`);
+/** Stops all processes of the pod, whatever its images have. Rejects if one does not stop. */
+export function pausePod(api: Api, pod: string): Promise<void> {
+  return inSidecar(api, pod, STOP);
+}
+
+export function resumePod(api: Api, pod: string): Promise<void> {
+  return inSidecar(api, pod, signalAll('CONT'));
+}
+
+/** Stops the processes, waits for `meanwhile`, and kills them. It takes one `exec`, since each can take seconds to begin. */
+export async function killPod(api: Api, pod: string, meanwhile: () => Promise<unknown>): Promise<void> {
+  const script = `${OTHERS}\n${STOP}\necho; read -r _\n${signalAll('KILL')}`;
+  const execution = await api.exec(pod, GAMEDAY, ['sh', '-c', script], AbortSignal.timeout(SIGNAL_MS_MAX));
+  const isStopped = await Promise.race([once(execution.stdout, 'data'), execution.exitCode.then(() => false)]);
+  try {
+    if (!isStopped) throw new Error(`could not stop the pod ${pod}: ${(await text(execution.stderr)).trim()}`);
+    await meanwhile();
+  } finally {
+    execution.stdin.end('\n');
+  }
+  await execution.exitCode;
+}
+
+async function inSidecar(api: Api, pod: string, script: string): Promise<void> {
+  const limit = AbortSignal.timeout(SIGNAL_MS_MAX);
+  const { code, output } = await runScript(api, pod, GAMEDAY, `${OTHERS}\n${script}`, limit);
+  if (code !== 0) throw new Error(`could not signal the processes of the pod ${pod}: ${output.trim()}`);
 }
 
 /** @param directory where the commands expect their `files` */
@@ -67,7 +86,6 @@ export function podShell(api: Api, pod: string, container: string, directory: st
 /** The script goes through stdin, because the cluster may log the arguments of `exec`. */
 async function runScript(api: Api, pod: string, container: string, script: string, signal: AbortSignal) {
   const execution = await api.exec(pod, container, ['sh'], signal);
-  signal.addEventListener('abort', execution.close, { once: true });
   execution.stdin.end(`${script}\nexit\n`);
   const [code, ...output] = await Promise.all([execution.exitCode, text(execution.stdout), text(execution.stderr)]);
   return { code, output: output.join('') };

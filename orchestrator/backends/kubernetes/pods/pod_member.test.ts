@@ -47,8 +47,10 @@ function watched(...first: Fixture[]) {
   const api: Fixture = {
     ask: async (path: string, { method, body }: Fixture) => calls.push(`${method} ${path} ${JSON.stringify(body)}`),
     exec: async () => {
-      const stdin = { end: (script: string) => calls.push(/kill -(\w+)/.exec(script)![1]!) };
-      return { stdin, stdout: new PassThrough().end(), stderr: new PassThrough().end(), exitCode: 0, close() {} };
+      calls.push('STOP');
+      const ended = Promise.withResolvers();
+      const stdin = { end: () => ended.resolve(calls.push('KILL')) };
+      return { stdin, stdout: new PassThrough().end('\n'), exitCode: ended.promise };
     },
   };
   const pods = new Map((first.length > 0 ? first : [pod()]).map((each) => [each.metadata.uid, each]));

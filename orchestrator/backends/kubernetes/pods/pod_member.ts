@@ -12,7 +12,7 @@ import { endingText } from '../obstacles.ts';
 import type { Slot } from '../slots.ts';
 import { GAMEDAY, MEMBER_LABEL } from '../types.ts';
 import type { Api } from './api.ts';
-import { podShell, signalPod } from './pod_commands.ts';
+import { killPod, pausePod, podShell, resumePod } from './pod_commands.ts';
 import { PodLog } from './pod_log.ts';
 
 export interface PodMemberOptions extends Slot {
@@ -116,10 +116,10 @@ export class PodMember implements Member {
    * start. Their processes are stopped meanwhile, and never act on its SIGTERM.
    */
   async kill(): Promise<void> {
-    const { name } = this.pod!.metadata;
-    await signalPod(this.#api, name, 'stop');
-    this.#noteStop(true);
-    await this.#setImages(() => HELD_IMAGE).finally(() => signalPod(this.#api, name, 'kill'));
+    await killPod(this.#api, this.pod!.metadata.name, () => {
+      this.#noteStop(true);
+      return this.#setImages(() => HELD_IMAGE);
+    });
   }
 
   /** Deletes the pod, as a rollout or a drain does. The one that replaces it waits at its scheduling gate. */
@@ -154,12 +154,12 @@ export class PodMember implements Member {
   }
 
   async pause(): Promise<void> {
-    await signalPod(this.#api, this.pod!.metadata.name, 'stop');
+    await pausePod(this.#api, this.pod!.metadata.name);
     this.#ordered = 'paused';
   }
 
   async resume(): Promise<void> {
-    await signalPod(this.#api, this.pod!.metadata.name, 'resume');
+    await resumePod(this.#api, this.pod!.metadata.name);
     this.#ordered = 'running';
   }
 
