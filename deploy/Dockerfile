@@ -5,11 +5,9 @@
 ARG NODE_VERSION=26.15.1
 ARG K6_VERSION=1.2.3
 ARG PROMETHEUS_VERSION=3.15.0
-ARG KUBECTL_VERSION=1.35.4
 
 FROM grafana/k6:${K6_VERSION} AS k6
 FROM prom/prometheus:v${PROMETHEUS_VERSION} AS prometheus
-FROM registry.k8s.io/kubectl:v${KUBECTL_VERSION} AS kubectl
 
 FROM node:${NODE_VERSION}-bookworm-slim AS packages
 WORKDIR /gameday
@@ -41,7 +39,6 @@ FROM node:${NODE_VERSION}-bookworm-slim AS kubernetes
 RUN apt-get update && apt-get install --yes --no-install-recommends ca-certificates procps && rm -rf /var/lib/apt/lists/*
 COPY --from=k6 /usr/bin/k6 /usr/local/bin/
 COPY --from=prometheus /bin/prometheus /usr/local/bin/
-COPY --from=kubectl /bin/kubectl /usr/local/bin/
 ENV NODE_ENV=production \
     NODE_OPTIONS=--no-warnings \
     GAMEDAY_ROCKSDB=/gameday/tools/rocksdb/node_modules/rocksdb-native

@@ -49,7 +49,7 @@ export class Builds {
 
   /** Builds the binaries into their directory. Throws an Error that says why it cannot; the caller removes the directory. */
   async build(module: GoModule, compilation: Compilation): Promise<void> {
-    const { binaries, directory, tags = [], ldflags = '-s -w', cgo, unoptimised = [] } = compilation;
+    const { binaries, directory, tags = [], ldflags = '-s -w', unoptimised = [] } = compilation;
     const packages = Object.values(binaries);
     // With several packages `-o` must be a directory and binaries take the package's name; with one it is the file.
     const output = packages.length > 1 ? directory + sep : join(directory, Object.keys(binaries)[0]!);
@@ -60,7 +60,7 @@ export class Builds {
     flags.push(...unoptimised.map((pattern) => `-gcflags=${pattern}=-dwarf=false -N -l -c=1`));
 
     const template = '{{if .Stale}}{{.ImportPath}}{{end}}';
-    const stale = await runGo(module, ['list', '-deps', '-f', template, ...flags, ...packages], cgo);
+    const stale = await runGo(module, ['list', '-deps', '-f', template, ...flags, ...packages]);
     // Another build may have compiled some of them meanwhile.
     for (const name of stale) if (!this.#compiled.has(name)) this.#missing.add(name);
 
@@ -70,7 +70,7 @@ export class Builds {
       const show = () => module.onStep('building', describeBuild(this.#compiled, this.#missing, seconds()));
       const timer = setInterval(show, STEP_INTERVAL_MS);
       try {
-        await runGo(module, ['build', '-v', ...flags, '-ldflags', ldflags, '-o', output, ...packages], cgo, (name) => {
+        await runGo(module, ['build', '-v', ...flags, '-ldflags', ldflags, '-o', output, ...packages], (name) => {
           this.#count(name);
           show();
         });
@@ -126,7 +126,6 @@ function weightedCount(packages: ReadonlySet<string>): number {
 export async function runGo(
   { go, folder: cwd, surroundings, signal, onStep }: GoModule,
   parameters: readonly string[],
-  cgo = false,
   onLine = (line: string) => onStep('building', `from source, ${line}`),
 ): Promise<readonly string[]> {
   const limit = surroundings.limits.build;
@@ -139,7 +138,7 @@ export async function runGo(
       GOGC: '400',
       ...surroundings.environment,
       ...go.variables,
-      CGO_ENABLED: cgo ? '1' : '0',
+      CGO_ENABLED: '0',
       GOWORK: 'off',
     },
     signal: deadline.signal,

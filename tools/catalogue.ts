@@ -13,7 +13,6 @@ import type {
 } from './distribution.ts';
 import { grafana } from './grafana.ts';
 import { flawOfK6 } from './k6/results.ts';
-import { kubernetesCatalogue } from './kubernetes_catalogue.ts';
 import { helm, kubectl } from './kubernetes_clients.ts';
 import rocksdb from './rocksdb/package.json' with { type: 'json' };
 
@@ -288,7 +287,7 @@ export const catalogue: readonly Distribution[] = [
   },
 ];
 
-export const allDistributions: readonly Distribution[] = [...catalogue, helm, kubectl, ...kubernetesCatalogue];
+export const allDistributions: readonly Distribution[] = [...catalogue, helm, kubectl];
 
 export function isGo(distribution: Distribution): distribution is GoDistribution {
   return 'build' in distribution;

@@ -15,14 +15,6 @@ export type ToolName =
   | 'micromamba'
   | 'helm'
   | 'kubectl'
-  | 'kube-apiserver'
-  | 'kube-controller-manager'
-  | 'kube-scheduler'
-  | 'kube-proxy'
-  | 'kubelet'
-  | 'coredns'
-  | 'chaos-controller-manager'
-  | 'chaos-daemon'
   | 'rocksdb';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -119,7 +111,5 @@ export interface GoDistribution extends Source<Tool & { readonly goPackage: stri
     readonly ldflags: string;
     /** Patterns of packages that are linked but hardly run. They compile faster without optimisation. */
     readonly unoptimised?: readonly string[];
-    /** Set if part of the program is written in C, so that the build needs a C compiler. */
-    readonly cgo?: true;
   };
 }

@@ -86,12 +86,6 @@ describe('what the machine has', () => {
     expect(tools.get('kubectl')).toEqual({ name: 'kubectl', version: '1.31.2', path, source: 'path' });
   });
 
-  test('for a tool without a release, no download is tried or advised', async () => {
-    const error = await failure(['coredns'], machine({ PATH: home, GAMEDAY_MICROMAMBA: 'off' }));
-    expect(error.failures[0]?.attempts.map(({ way }) => way)).toEqual(['GAMEDAY_COREDNS', 'PATH', 'cache', 'go build']);
-    expect(error.message).toContain('What to do: put it on the PATH, or install Go');
-  });
-
   test('the survey tells what was found and what would be tried, and obtains nothing', async () => {
     const path = writeExecutable(home, 'bin/k6', K6);
     const server = await release(await goodFiles());

@@ -40,6 +40,6 @@ jobs:
         # Some tests check out earlier versions.
         with: { persist-credentials: false, fetch-depth: 0 }
       - uses: ./.github/actions/setup
-      - run: sudo apt-get update && sudo apt-get install -y ipset containernetworking-plugins
+      - run: sudo apt-get update && sudo apt-get install -y busybox-static containernetworking-plugins nftables
       # The local cluster has no k6-operator.
       - run: ci/as_root.sh npm run test:kubernetes -- --strict --without k6.io

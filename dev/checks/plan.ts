@@ -151,8 +151,11 @@ function arrange(files: readonly TestFile[], checks: readonly Stage[], timing: T
   const checked = (...stages: Stage[]) => stages.filter((stage) => checks.includes(stage));
   // The stages that need no program come first. Tests wait much of the time, so it takes three lanes to keep the cores busy.
   const short = [checked(lint, types), stagesOf('unit'), [...stagesOf('integration'), ...builds, ...checked(rules)]];
+  // The tests of a team's chart get a cluster that has nothing of Gameday.
+  const isBare = files.every(({ stage, path }) => stage !== 'kubernetes' || path.startsWith('tests/kubernetes/'));
+  const onKubernetes = stagesOf('kubernetes').map((stage) => inCluster(stage, isBare));
   // A run that waits for the processors is inconclusive, so runs begin when the builds and the unit tests have ended.
-  const later = [...stagesOf('runs', 'long', 'guards', 'alone', 'turn'), ...stagesOf('kubernetes').map(inCluster)];
+  const later = [...stagesOf('runs', 'long', 'guards', 'alone', 'turn'), ...onKubernetes];
   return [short, [later]];
 }
 

@@ -115,13 +115,13 @@ export function tests({ name, runner, flags }: TestStage, files: readonly JestFi
 }
 
 /** Starts or finds a cluster, and runs a stage in it. */
-export function inCluster(stage: Stage): Stage {
+export function inCluster(stage: Stage, isBare: boolean): Stage {
   return {
     name: stage.name,
     cleansUp: true,
     async run(context) {
       try {
-        await using session = await openSession(process.env, context);
+        await using session = await openSession(process.env, { ...context, isBare });
         const result = await stage.run({ ...context, variables: session.variables });
         return { ...result, summary: `${result.summary}; ${session.summary}` };
       } catch (error) {

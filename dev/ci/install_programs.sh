@@ -18,6 +18,9 @@ ls /usr/lib/postgresql/*/bin/postgres >/dev/null 2>&1 || missing="$missing postg
 command -v ps >/dev/null || missing="$missing procps"
 command -v wget >/dev/null || missing="$missing wget"
 command -v patch >/dev/null || missing="$missing patch"
+# For the tests' Kubernetes cluster. Docker brings containerd.
+command -v busybox >/dev/null || missing="$missing busybox-static"
+[ -x /usr/lib/cni/ptp ] || missing="$missing containernetworking-plugins"
 # For examples/kafka. It brings Java.
 command -v mvn >/dev/null || missing="$missing maven"
 [ "${1:-}" != --docker ] || [ -x /usr/sbin/dockerd ] || missing="$missing docker.io"

@@ -3,23 +3,23 @@
  * addresses. Both ends of a link enforce a partition, so that it holds while one of them waits for its new filter.
  */
 
-import { isIPv4 } from 'node:net';
 import { forAll } from '../../basics/for_all.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { CLIENTS, type Lift, type LinkRule, type Network } from '../members/network.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Link } from '../model/links.ts';
-import { type FilterRule, LinkFilter } from '../programs/link_filter.ts';
+import { type FilterRule, type Launch, LinkFilter } from '../programs/link_filter.ts';
+import { type Addressed, filterRules } from './filter_rules.ts';
 
 /** A member's place on the network. */
-export interface Place {
+export interface Place extends Addressed {
   readonly name: string;
-  /** While it is down, the addresses that it may come back with. */
-  readonly addresses: readonly string[];
   /** Tells one namespace of the member from the next. Undefined if it gets no filter, as while it is down. */
   readonly start?: string | undefined;
-  /** The command line that starts a filter in that namespace. */
-  readonly command?: readonly string[];
+  /** Starts a filter in that namespace. */
+  readonly command?: Launch;
+  /** Set if it may come back with any address. The other end of a link then cannot keep it cut off. */
+  readonly isUnforeseeable?: boolean;
 }
 
 interface InForce extends LinkRule {
@@ -37,14 +37,21 @@ export class FilterNetwork implements Network {
   readonly #everStarted: LinkFilter[] = [];
   /** The members that have started and have no filter yet, each with the time of its start. */
   readonly #unfiltered = new Map<number, number>();
+  readonly #clients: readonly string[] | undefined;
   #places: readonly Place[] = [];
+  /** By position. */
+  #rules: readonly FilterRule[][] = [];
   #lastUpdate: Promise<unknown> = Promise.resolve();
   #lastStart: Promise<unknown> = Promise.resolve();
   #nextUpdate: Promise<void> | undefined;
   #isClosed = false;
 
-  /** @param look returns the present place of each member, by position */
-  constructor(look: () => Promise<readonly Place[]>) {
+  /**
+   * @param look returns the present place of each member, by position
+   * @param clients their addresses; by default, all that are no member's
+   */
+  constructor(look: () => Promise<readonly Place[]>, clients?: readonly string[]) {
+    this.#clients = clients;
     this.#look = look;
   }
 
@@ -53,6 +60,7 @@ export class FilterNetwork implements Network {
     this.#nextUpdate ??= this.#lastUpdate.then(async () => {
       this.#nextUpdate = undefined;
       this.#places = await this.#look();
+      this.#plan();
       await forAll([...this.#places.entries()], ([member, place]) => this.#instruct(member, place));
     });
     this.#lastUpdate = this.#nextUpdate.catch((error: unknown) => this.noteLapse(messageOf(error)));
@@ -117,7 +125,8 @@ export class FilterNetwork implements Network {
 
   /** The quick way to change rules. The next update finds a filter that has failed. */
   #tellFilters(): Promise<unknown> {
-    return Promise.allSettled([...this.#filters].map(([member, { filter }]) => filter.apply(this.#rules(member))));
+    this.#plan();
+    return Promise.allSettled([...this.#filters].map(([member, { filter }]) => filter.apply(this.#rules[member]!)));
   }
 
   async #instruct(member: number, { name, start, command }: Place): Promise<void> {
@@ -131,7 +140,7 @@ export class FilterNetwork implements Network {
       this.#filters.set(member, { filter, start });
     }
     try {
-      await this.#filters.get(member)!.filter.apply(this.#rules(member));
+      await this.#filters.get(member)!.filter.apply(this.#rules[member]!);
     } catch (error) {
       await this.#dismiss(member);
       // If the member has ended meanwhile, `follow` brings another update.
@@ -149,7 +158,8 @@ export class FilterNetwork implements Network {
   /** Whether some link of the rule was open while the member had no filter. */
   #hasEscaped(member: number, { kind, links }: LinkRule): boolean {
     if (kind !== 'partition') return links.some(({ from }) => from === member);
-    const isOpen = (end: number) => end === CLIENTS || this.#unfiltered.has(end);
+    const isOpen = (end: number) =>
+      end === CLIENTS || this.#unfiltered.has(end) || this.#places[member]!.isUnforeseeable;
     return links.some(({ from, to }) => (from === member && isOpen(to)) || (to === member && isOpen(from)));
   }
 
@@ -161,19 +171,7 @@ export class FilterNetwork implements Network {
     void filter?.end();
   }
 
-  /** Partitions come first, so that they count what they drop. */
-  #rules(member: number): FilterRule[] {
-    const addresses = (some: number[]) => [...new Set(some.flatMap((each) => this.#places[each]?.addresses ?? []))];
-    const receivers = (links: readonly Link[]) => links.filter(({ from }) => from === member).map(({ to }) => to);
-    const spared = [...this.#spared].flatMap(receivers);
-    const rules = [...this.#inForce].map(({ name, kind, parameters, links }): FilterRule => {
-      const { probability: loss, delayMs, jitterMs } = parameters;
-      const to = addresses(receivers(links).filter((each) => !spared.includes(each))).filter((each) => isIPv4(each));
-      if (kind !== 'partition') return { name, to, loss, delayMs, jitterMs };
-      const senders = links.filter((link) => link.to === member).map(({ from }) => from);
-      const fromAllBut = senders.includes(CLIENTS) ? addresses([...this.#places.keys()]) : [];
-      return { name, to, loss: 1, from: addresses(senders), fromAllBut };
-    });
-    return [...rules.filter(({ from }) => from), ...rules.filter(({ from }) => !from)];
+  #plan(): void {
+    this.#rules = filterRules([...this.#inForce], this.#places, [...this.#spared].flat(), this.#clients);
   }
 }

@@ -70,14 +70,6 @@ export const VARIABLES: readonly Variable[] = [
       'GAMEDAY_MICROMAMBA',
       'GAMEDAY_HELM',
       'GAMEDAY_KUBECTL',
-      'GAMEDAY_KUBE_APISERVER',
-      'GAMEDAY_KUBE_CONTROLLER_MANAGER',
-      'GAMEDAY_KUBE_SCHEDULER',
-      'GAMEDAY_KUBE_PROXY',
-      'GAMEDAY_KUBELET',
-      'GAMEDAY_COREDNS',
-      'GAMEDAY_CHAOS_CONTROLLER_MANAGER',
-      'GAMEDAY_CHAOS_DAEMON',
     ],
     group: 'tools',
     meaning:
@@ -334,7 +326,7 @@ export const VARIABLES: readonly Variable[] = [
     meaning: 'Marks by which the processes of a run, and those of one node, are found.',
   },
   {
-    names: ['GAMEDAY_TEST_CONTEXT', 'GAMEDAY_TEST_CHAOS_MESH', 'GAMEDAY_TEST_NETEM'],
+    names: ['GAMEDAY_TEST_CONTEXT'],
     group: 'internal',
     meaning: "The cluster of Gameday's own Kubernetes tests; see dev/checks/kubernetes/README.md.",
   },

@@ -4,7 +4,6 @@
 import { appendFileSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { testWith } from '../../basics/testing/needs.ts';
 import { Playground } from '../../orchestrator/testing/cli.ts';
 import { DEFECTS, type Defect } from './testing/defects.ts';
 import { type Place, storeIn, writeHome } from './testing/home.ts';
@@ -84,9 +83,7 @@ test('--dependencies finds the node that never connects to its database again', 
   expect(JSON.parse(stdout).dependencies[0]).toMatchObject({ service: 'db', fault: 'pause', result: 'fail' });
 });
 
-const withChaosMesh = testWith('chaos-mesh', process.env.GAMEDAY_TEST_CHAOS_MESH === 'running');
-
-withChaosMesh('a pod that starts during a partition keeps the run from passing', async () => {
+test('a pod that starts during a partition keeps the run from passing', async () => {
   const faults = [
     { name: 'dies', at: '1s', when: { log: 'compacting' }, within: '30s', kill: 'same', heal_after: '1s' },
     { name: 'cut', at: '3s', partition: 'db', heal_after: '35s' },
@@ -98,7 +95,7 @@ withChaosMesh('a pod that starts during a partition keeps the run from passing',
   expect(playground.record().verdict!.result).toBe('inconclusive');
 });
 
-withChaosMesh('`clients: true` cuts the runner off, too', async () => {
+test('`clients: true` cuts the runner off, too', async () => {
   const faults = [{ name: 'cut', at: '5s', partition: 'node:0', clients: true, heal_after: '6s' }];
   const { stdout, stderr } = await playground.runScenario(...(await planted('stale-alone', { name: 'none', faults })));
   expect(stdout + stderr).toMatch(/TargetMissing fires/);

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/binary"
 	"net"
-	"net/netip"
 	"sync/atomic"
 	"syscall"
 	"unsafe"
@@ -22,6 +21,8 @@ const (
 	siocEthtool          = 0x8946
 	ethtoolSetTxChecksum = 0x17
 	packetVersion        = 10
+	packetCopyThreshold  = 7
+	statusCopy           = 2
 	tpacketV2            = 1
 	pollIn               = 1
 )
@@ -37,6 +38,8 @@ const (
 	frameBytes = 2048
 	frames     = 4096
 	blockBytes = 1 << 16
+	// Routes keep a packet that leaves within a frame. One that arrives may have any size, and then waits in the socket's buffer.
+	packetBytesMax = 1<<16 - 1
 )
 
 // The start of a frame: struct tpacket2_hdr.
@@ -84,8 +87,9 @@ func bringUp(name string) int {
 	// An address of IPv6 could be taken for the namespace's own. A kernel without IPv6 refuses this.
 	noAddress := attribute(iflaAfSpec, attribute(syscall.AF_INET6, attribute(iflaInet6AddrGenMode, uint8(addrGenModeNone))))
 	_ = ask(syscall.RTM_SETLINK, 0, syscall.IfInfomsg{Index: int32(link.Index)}, noAddress)
+	mtu := attribute(syscall.IFLA_MTU, uint32(packetBytesMax))
 	const flags = syscall.IFF_UP | syscall.IFF_NOARP
-	must("start the veth device", ask(syscall.RTM_SETLINK, 0, syscall.IfInfomsg{Index: int32(link.Index), Flags: flags, Change: flags}))
+	must("start the veth device", ask(syscall.RTM_SETLINK, 0, syscall.IfInfomsg{Index: int32(link.Index), Flags: flags, Change: flags}, mtu))
 	return link.Index
 }
 
@@ -95,6 +99,8 @@ func (d *device) listen(index int) {
 	d.socket, err = syscall.Socket(syscall.AF_PACKET, syscall.SOCK_DGRAM, 0)
 	must("open a packet socket", err)
 	must("choose the format of frames", syscall.SetsockoptInt(d.socket, syscall.SOL_PACKET, packetVersion, tpacketV2))
+	must("keep large packets", syscall.SetsockoptInt(d.socket, syscall.SOL_PACKET, packetCopyThreshold, 1))
+	_ = syscall.SetsockoptInt(d.socket, syscall.SOL_SOCKET, syscall.SO_RCVBUFFORCE, frames*frameBytes)
 	layout := encode([4]uint32{blockBytes, frames * frameBytes / blockBytes, frameBytes, frames})
 	must("create a ring of frames", syscall.SetsockoptString(d.socket, syscall.SOL_PACKET, syscall.PACKET_RX_RING, string(layout)))
 	d.ring, err = syscall.Mmap(d.socket, 0, frames*frameBytes, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
@@ -116,17 +122,21 @@ func (d *device) completePackets() {
 	}
 }
 
-// read waits for a packet, and returns it with its destination.
-func (d *device) read() ([]byte, netip.Addr) {
+// read waits for a packet, and returns it. If the socket's buffer was full, it is cut off, and its receiver drops it.
+func (d *device) read() []byte {
 	frame := d.ring[d.next*frameBytes:][:frameBytes]
 	header := (*frameHeader)(unsafe.Pointer(&frame[0]))
 	for atomic.LoadUint32(&header.status)&1 == 0 {
 		d.wait()
 	}
 	packet := bytes.Clone(frame[header.offset:][:header.captured])
+	if header.status&statusCopy != 0 {
+		packet = make([]byte, header.length)
+		_, _, _ = syscall.Recvfrom(d.socket, packet, syscall.MSG_DONTWAIT)
+	}
 	atomic.StoreUint32(&header.status, 0)
 	d.next = (d.next + 1) % frames
-	return packet, netip.AddrFrom4([4]byte(packet[16:20]))
+	return packet
 }
 
 // wait returns when a frame may have arrived. If the device is gone, it never does: the filter is ending, or fails at its next rules.

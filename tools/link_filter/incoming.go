@@ -1,4 +1,4 @@
-// Drops what arrives from given addresses, with a table of nftables. The numbers are those of linux/netfilter/nf_tables.h.
+// Drops or diverts what arrives from given addresses, with tables of nftables. The numbers are those of linux/netfilter/nf_tables.h.
 package main
 
 import (
@@ -12,6 +12,7 @@ const (
 	subsystem, batchBegin, batchEnd                    = 10, 16, 17
 	newTable, deleteTable, newChain, newRule, getRules = 0, 2, 3, 6, 7
 	metaInterface, metaFamily                          = 4, 15
+	metaEtherType, familyNetdev                        = 1, 5
 	equal, unequal                                     = 0, 1
 	familyInet, networkHeader, register, loopback      = 1, 1, 1, 1
 )
@@ -31,6 +32,10 @@ func dropIncoming(rules []rule) (names []string, err error) {
 		for _, address := range each.From {
 			add(each.Name, encode(loadSource(address), compare(equal, address.AsSlice())))
 		}
+		for _, address := range each.FromClients {
+			port := expression("payload", number(1, register), number(2, transportHeader), number(3, 0), number(4, 2))
+			add(each.Name, encode(loadSource(address), compare(equal, address.AsSlice()), port, compare(unequal, []byte{0, 53})))
+		}
 		others := encode(loadMeta(metaInterface), compare(unequal, uint32(loopback)), loadSource(netip.IPv4Unspecified()))
 		for _, address := range each.FromAllBut {
 			others = encode(others, compare(unequal, address.AsSlice()[:4]))
@@ -40,6 +45,30 @@ func dropIncoming(rules []rule) (names []string, err error) {
 		}
 	}
 	return names, commit(batch)
+}
+
+// divertArrivals leads what arrives from these addresses of IPv4 into the device. The filter sends it on over the loopback interface.
+func (d *device) divertArrivals(senders []netip.Addr) error {
+	ofLinks := func(kind uint16, attributes ...any) []byte {
+		whole := request(kind, attributes...)
+		whole[syscall.NLMSG_HDRLEN] = familyNetdev
+		return whole
+	}
+	batch := encode(ofLinks(newTable), ofLinks(deleteTable))
+	for _, address := range senders {
+		link, _ := routeTo(address)
+		if link == nil {
+			continue
+		}
+		chain := []byte(link.Name + "\x00")
+		ingress := nested(4, number(1, 0), number(2, 0), attribute(3, chain))
+		source := expression("payload", number(1, register), number(2, networkHeader), number(3, 12), number(4, 4))
+		matches := encode(loadMeta(metaEtherType), compare(equal, []byte{8, 0}), source, compare(equal, address.AsSlice()))
+		index := expression("immediate", number(1, register), nested(2, attribute(1, uint32(d.index))))
+		divert := nested(4, matches, index, expression("fwd", number(1, register)))
+		batch = encode(batch, ofLinks(newTable), ofLinks(newChain, attribute(3, chain), ingress), ofLinks(newRule, attribute(2, chain), divert))
+	}
+	return commit(batch)
 }
 
 func commit(batch []byte) error {

@@ -20,9 +20,9 @@ const (
 // By this mark the relay for calls knows the packets that the filter sends on.
 const sentOnMark = 0x67640000
 
-// divert leads the packets for an address into the device, unless the namespace is not on the network of that address.
+// divert leads the packets for an address into the device, unless the namespace has no way to that address.
 func (d *device) divert(address netip.Addr, by *exit) {
-	link, source := linkTo(address)
+	link, source := routeTo(address)
 	if link == nil {
 		return
 	}
@@ -59,6 +59,17 @@ func (d *device) route(address netip.Addr) []byte {
 	return encode(header, attribute(syscall.RTA_DST, address.AsSlice()), attribute(syscall.RTA_OIF, uint32(d.index)))
 }
 
+// routeTo returns the interface by which packets for an address leave, and their source. A route into the device keeps that source.
+func routeTo(address netip.Addr) (*net.Interface, netip.Addr) {
+	// To connect a socket of UDP only looks up the route.
+	socket, err := net.DialUDP("udp4", nil, net.UDPAddrFromAddrPort(netip.AddrPortFrom(address, 9)))
+	if err != nil {
+		return nil, netip.Addr{}
+	}
+	defer socket.Close()
+	return linkTo(socket.LocalAddr().(*net.UDPAddr).AddrPort().Addr().Unmap())
+}
+
 // linkTo returns the interface on whose network the address lies, and the namespace's own address there.
 func linkTo(address netip.Addr) (*net.Interface, netip.Addr) {
 	links, err := net.Interfaces()
@@ -75,23 +86,24 @@ func linkTo(address netip.Addr) (*net.Interface, netip.Addr) {
 	return nil, netip.Addr{}
 }
 
-// An exit is a raw socket. It is bound to the namespace's own interface, so its packets do not take the route into the device.
+// An exit is a raw socket. For packets that leave, it is bound to the namespace's own interface, so they do not take the route
+// into the device.
 type exit struct {
 	socket int
-	to     syscall.Sockaddr
 }
 
-func openExit(address netip.Addr) *exit {
+func openExit() *exit {
 	socket, err := syscall.Socket(syscall.AF_INET, syscall.SOCK_RAW, syscall.IPPROTO_RAW)
 	must("open a raw socket", err)
 	must("keep fragments as they are", syscall.SetsockoptInt(socket, syscall.IPPROTO_IP, ipNodefrag, 1))
 	must("mark its packets", syscall.SetsockoptInt(socket, syscall.SOL_SOCKET, syscall.SO_MARK, sentOnMark))
-	return &exit{socket, &syscall.SockaddrInet4{Addr: address.As4()}}
+	return &exit{socket}
 }
 
 // send loses the packet if the link is gone, as the kernel would.
 func (e *exit) send(packet []byte) {
-	for syscall.Sendto(e.socket, packet, 0, e.to) == syscall.EINTR {
+	to := &syscall.SockaddrInet4{Addr: [4]byte(packet[16:])}
+	for syscall.Sendto(e.socket, packet, 0, to) == syscall.EINTR {
 	}
 }
 
@@ -108,6 +120,8 @@ func exchange(protocol int, messages []byte) (answers []byte, err error) {
 		return nil, err
 	}
 	defer syscall.Close(socket)
+	// The rules for a thousand peers exceed the usual buffer. Only the machine's root may enlarge it.
+	_ = syscall.SetsockoptInt(socket, syscall.SOL_SOCKET, syscall.SO_SNDBUFFORCE, 1<<23)
 	must("ask the kernel", syscall.Sendto(socket, messages, 0, &syscall.SockaddrNetlink{Family: syscall.AF_NETLINK}))
 	for answer := make([]byte, 1<<15); ; {
 		length, _, err := syscall.Recvfrom(socket, answer, syscall.MSG_DONTWAIT)

@@ -1,6 +1,6 @@
 // The link filter runs in the network namespace of a container or a node, and drops or delays the packets that are sent from there to
 // given addresses of IPv4. A route leads those packets into a device that it reads, so it needs no netem, and it strikes open connections.
-// It can also drop what arrives, which needs nf_tables.
+// It can also drop what arrives, or lead it into the device, which needs nf_tables.
 //
 // Each line on stdin is a JSON list of the rules that hold from now on. Once they hold, a line on stdout says how many packets
 // each rule has met so far. The filter ends with its stdin, and removes the device and its routes.
@@ -12,6 +12,7 @@
 package main
 
 import (
+	"encoding/binary"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -27,11 +28,27 @@ import (
 // A queue holds at most this many packets, about 100 MB. Further ones are lost, as in a router.
 const packetsMax = 65536
 
+// A limit lets one second's bytes through at once, and two packets of full size, so that one passes at any rate.
+const burstBytes = 3000
+
 // A rule is a FilterRule of orchestrator/programs/link_filter.ts.
 type rule struct {
-	Name                    string
-	To, From, FromAllBut    []netip.Addr
-	Loss, DelayMs, JitterMs float64
+	Name                                        string
+	To, Arriving, From, FromClients, FromAllBut []netip.Addr
+	Ports                                       []uint16
+	Loss, DelayMs, JitterMs, BytesPerSecond     float64
+}
+
+// A way is one direction between this namespace and an address.
+type way struct {
+	address    netip.Addr
+	isArriving bool
+}
+
+// A bucket has the bytes that a limit has let through, less those that its rate has paid for since.
+type bucket struct {
+	bytes float64
+	at    time.Time
 }
 
 type heldPacket struct {
@@ -39,13 +56,14 @@ type heldPacket struct {
 	due   time.Time
 }
 
-// A peer is an address that a rule names, or has named.
+// A peer is a way that a rule names, or has named.
 type peer struct {
 	rules []rule
-	// The jitter of each rule, by its name.
-	drifts map[string]*drift
-	exit   *exit
-	queue  chan heldPacket
+	// The jitter and the limit of each rule, by its name.
+	drifts  map[string]*drift
+	buckets map[string]bucket
+	exit    *exit
+	queue   chan *heldPacket
 	// Closing this channel releases the packets that are held.
 	released chan struct{}
 }
@@ -53,10 +71,12 @@ type peer struct {
 type filter struct {
 	device *device
 	lock   sync.Mutex
-	peers  map[netip.Addr]*peer
+	peers  map[way]*peer
 	met    map[string]int
 	// The rule of each counter in nftables.
 	incoming []string
+	// Whether nftables has ever led arriving packets into the device.
+	hasArrivals bool
 }
 
 func main() {
@@ -84,9 +104,10 @@ func main() {
 		closeBridges(os.Args[2:])
 		return
 	}
-	f := &filter{device: openDevice(), peers: map[netip.Addr]*peer{}, met: map[string]int{}}
+	f := &filter{device: openDevice(), peers: map[way]*peer{}, met: map[string]int{}}
 	// A filter that was killed has left its table. A kernel without nf_tables has none.
 	_, _ = dropIncoming(nil)
+	_ = f.device.divertArrivals(nil)
 	go f.receive()
 	input := json.NewDecoder(os.Stdin)
 	for {
@@ -94,6 +115,7 @@ func main() {
 		err := input.Decode(&rules)
 		if err == io.EOF {
 			_, _ = dropIncoming(nil)
+			_ = f.device.divertArrivals(nil)
 			removeDevice()
 			return
 		}
@@ -116,33 +138,11 @@ func (f *filter) apply(rules []rule) {
 	if f.device.isGone.Load() {
 		must("read packets", syscall.ENETDOWN)
 	}
-	wanted := map[netip.Addr][]rule{}
-	for _, each := range rules {
-		for _, address := range each.To {
-			wanted[address] = append(wanted[address], each)
-		}
-	}
-	for address, known := range f.peers {
-		if known.rules != nil && wanted[address] == nil {
-			known.rules = nil
-			close(known.released)
-			known.released = make(chan struct{})
-			f.device.restore(address)
-		}
-	}
-	for address, own := range wanted {
-		if f.peers[address] == nil {
-			added := &peer{drifts: map[string]*drift{}, exit: openExit(address), queue: make(chan heldPacket, packetsMax), released: make(chan struct{})}
-			f.peers[address] = added
-			go f.forward(added)
-		}
-		f.peers[address].rules = own
-		f.device.divert(address, f.peers[address].exit)
-	}
+	f.divert(rules)
 	if f.incoming != nil {
 		countIncoming(f.incoming, f.met)
 	}
-	if f.incoming != nil || slices.ContainsFunc(rules, func(each rule) bool { return len(each.From)+len(each.FromAllBut) > 0 }) {
+	if f.incoming != nil || slices.ContainsFunc(rules, func(each rule) bool { return len(each.From)+len(each.FromClients)+len(each.FromAllBut) > 0 }) {
 		names, err := dropIncoming(rules)
 		must("add rules to nftables", err)
 		f.incoming = names
@@ -150,34 +150,107 @@ func (f *filter) apply(rules []rule) {
 	must("answer", json.NewEncoder(os.Stdout).Encode(f.met))
 }
 
-// receive drops or queues each packet that a route has led into the device.
-func (f *filter) receive() {
-	for {
-		bytes, address := f.device.read()
-		f.lock.Lock()
-		if to := f.peers[address]; to != nil {
-			now := time.Now()
-			if delay, passes := f.treat(to, now); passes {
-				select {
-				case to.queue <- heldPacket{bytes, now.Add(delay)}:
-				default:
-				}
+// divert leads the packets of the rules' ways into the device, and no others.
+func (f *filter) divert(rules []rule) {
+	wanted := map[way][]rule{}
+	for _, each := range rules {
+		for isArriving, addresses := range map[bool][]netip.Addr{false: each.To, true: each.Arriving} {
+			for _, address := range addresses {
+				wanted[way{address, isArriving}] = append(wanted[way{address, isArriving}], each)
 			}
 		}
+	}
+	for each, known := range f.peers {
+		if known.rules != nil && wanted[each] == nil {
+			known.rules = nil
+			close(known.released)
+			known.released = make(chan struct{})
+			if !each.isArriving {
+				f.device.restore(each.address)
+			}
+		}
+	}
+	var senders []netip.Addr
+	for each, own := range wanted {
+		if f.peers[each] == nil {
+			queue := make(chan *heldPacket, packetsMax)
+			f.peers[each] = &peer{nil, map[string]*drift{}, map[string]bucket{}, openExit(), queue, make(chan struct{})}
+			go f.forward(f.peers[each])
+		}
+		f.peers[each].rules = own
+		if each.isArriving {
+			senders = append(senders, each.address)
+		} else {
+			f.device.divert(each.address, f.peers[each].exit)
+		}
+	}
+	if f.hasArrivals = f.hasArrivals || senders != nil; f.hasArrivals {
+		must("lead arriving packets into the filter, which needs the kernel's nft_fwd_netdev", f.device.divertArrivals(senders))
+	}
+}
+
+// receive drops or queues each packet that was led into the device.
+func (f *filter) receive() {
+	for {
+		packet := f.device.read()
+		f.lock.Lock()
+		f.take(packet)
 		f.lock.Unlock()
 	}
 }
 
+func (f *filter) take(packet []byte) {
+	to, isLeaving := f.peers[way{netip.AddrFrom4([4]byte(packet[16:])), false}]
+	if !isLeaving {
+		to = f.peers[way{netip.AddrFrom4([4]byte(packet[12:])), true}]
+	}
+	if to == nil {
+		return
+	}
+	port, now := portOf(packet), time.Now()
+	rules := slices.DeleteFunc(slices.Clone(to.rules), func(each rule) bool { return slices.Contains(each.Ports, port) == isLeaving })
+	if len(rules) == 0 && to.rules != nil {
+		// It is for the other end to strike, and must not wait behind held packets.
+		to.exit.send(packet)
+	} else if delay, passes := f.treat(to, rules, len(packet), now); passes {
+		select {
+		case to.queue <- &heldPacket{packet, now.Add(delay)}:
+		default:
+		}
+	}
+}
+
+// portOf returns the port that a packet is for, or 0 if it does not say.
+func portOf(packet []byte) uint16 {
+	start, isLaterFragment := int(packet[0]&0xf)*4, binary.BigEndian.Uint16(packet[6:])&0x1fff != 0
+	if isLaterFragment || len(packet) < start+4 || packet[9] == syscall.IPPROTO_ICMP {
+		return 0
+	}
+	return binary.BigEndian.Uint16(packet[start+2:])
+}
+
+// exceeds says whether a packet is beyond the rate of a rule. If not, it uses up its share.
+func (to *peer) exceeds(limit rule, size int, now time.Time) bool {
+	last := to.buckets[limit.Name]
+	bytes := max(0, last.bytes-now.Sub(last.at).Seconds()*limit.BytesPerSecond)
+	// Packets arrive in full size, which may be more than any burst.
+	if bytes > 0 && bytes+float64(size) > limit.BytesPerSecond+burstBytes {
+		return true
+	}
+	to.buckets[limit.Name] = bucket{bytes + float64(size), now}
+	return false
+}
+
 // treat counts a packet. The first rule that drops it hides it from all others, and delays add up.
-func (f *filter) treat(to *peer, now time.Time) (delay time.Duration, passes bool) {
-	for _, each := range to.rules {
-		if rand.Float64() < each.Loss {
+func (f *filter) treat(to *peer, rules []rule, size int, now time.Time) (delay time.Duration, passes bool) {
+	for _, each := range rules {
+		if rand.Float64() < each.Loss || each.BytesPerSecond > 0 && to.exceeds(each, size, now) {
 			f.met[each.Name]++
 			return 0, false
 		}
 	}
-	for _, each := range to.rules {
-		if each.Loss > 0 {
+	for _, each := range rules {
+		if each.Loss > 0 || each.BytesPerSecond > 0 {
 			continue
 		}
 		f.met[each.Name]++

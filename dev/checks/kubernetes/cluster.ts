@@ -1,6 +1,7 @@
 /** Starts and stops the local cluster: one node, made of processes of this machine. */
 import { existsSync } from 'node:fs';
 import { mkdir, rm, writeFile } from 'node:fs/promises';
+import { forAll } from '../../../basics/for_all.ts';
 import { until } from '../../../basics/until.ts';
 import { lockCache } from '../../../tools/cache.ts';
 import { createCertificates } from './certificates.ts';
@@ -52,21 +53,20 @@ function lock(signal: AbortSignal): Promise<AsyncDisposable> {
 }
 
 async function create(signal: AbortSignal): Promise<void> {
-  const kubectl = localKubectl;
   await installPrograms(signal);
   await mkdir(STATE, { mode: 0o711 });
   await createCertificates();
   await createNetwork();
   await createNamespaces();
   createCgroups();
-
-  await startApiServer();
   await startContainerd();
-  await waitFor('containerd', () => run([...CTR, 'version']).catch(() => ''), signal);
-  await importSandboxImage();
-  await importStockImages(signal);
-  await waitFor('the API server', () => kubectl.look(['get', '--raw=/readyz']), signal);
+  await forAll([startKubernetes, importFirstImages], (step) => step(signal));
+}
 
+async function startKubernetes(signal: AbortSignal): Promise<void> {
+  const kubectl = localKubectl;
+  await startApiServer();
+  await waitFor('the API server', () => kubectl.look(['get', '--raw=/readyz']), signal);
   await startControllers();
   await startOwnServers();
   await startKubelet();
@@ -76,6 +76,12 @@ async function create(signal: AbortSignal): Promise<void> {
   await kubectl.apply(DNS_SERVICE);
   await renewVolumes(kubectl, FIRST_VOLUMES);
   await waitFor('the node', () => isSchedulable(kubectl), signal);
+}
+
+async function importFirstImages(signal: AbortSignal): Promise<void> {
+  await waitFor('containerd', () => run([...CTR, 'version']).catch(() => ''), signal);
+  await importSandboxImage();
+  await importStockImages(signal);
 }
 
 async function isSchedulable(kubectl: Kubectl): Promise<boolean> {

@@ -18,7 +18,7 @@ const DEFINITIONS: Readonly<Record<string, readonly string[]>> = {
 };
 
 export async function installDefinitions(kubectl: Kubectl): Promise<void> {
-  const need = needOfModule(join(import.meta.dirname, '../../../tools/kubernetes'));
+  const need = needOfModule(join(import.meta.dirname, '../../../tools/link_filter'));
   const go = await obtainGo(need).catch((error: unknown) => {
     if (!(error instanceof Unobtainable)) throw error;
     throw new ClusterError(`the definitions need Go, but ${error.message}: ${error.remedy}`);

@@ -19,6 +19,8 @@ export interface Session extends AsyncDisposable {
 }
 
 interface Options {
+  /** Leaves the images of the four systems and the custom resources out of the local cluster, which saves minutes. */
+  readonly isBare: boolean;
   readonly signal: AbortSignal;
   readonly onStep: (step: string) => void;
 }
@@ -57,14 +59,16 @@ export async function openSession(environment: Environment, options: Options): P
   return { variables, summary, [Symbol.asyncDispose]: () => kept.disposeAsync() };
 }
 
-async function openLocal(opened: AsyncDisposableStack, { signal, onStep }: Options): Promise<NamedCluster> {
+async function openLocal(opened: AsyncDisposableStack, { isBare, signal, onStep }: Options): Promise<NamedCluster> {
   requireRoot();
   if (!(await isRunning())) opened.defer(stopCluster);
   onStep('starting the cluster');
   await startCluster(signal);
-  onStep('building the image');
-  await importImages(signal);
-  await renewVolumes(localKubectl);
-  await installDefinitions(localKubectl);
+  if (!isBare) {
+    onStep('building the image');
+    await importImages(signal);
+    await renewVolumes(localKubectl);
+    await installDefinitions(localKubectl);
+  }
   return { kubeconfig: KUBECONFIG, context: CONTEXT, image: IMAGE };
 }

@@ -16,7 +16,10 @@ export const compose: Backend = {
   description: `Starts the nodes in containers: the services in the manifest's \`compose\`, or by default those of \`${LABELLED_FILE}\`.`,
   abilities: {
     ...REAL_MEMBERS,
-    ...each(['local', 'logs', 'freshClusters', 'parameters', 'versions', 'clients', 'drop', 'delay', 'loss'], true),
+    ...each(
+      ['local', 'logs', 'freshClusters', 'parameters', 'versions', 'clients', 'drop', 'delay', 'loss', 'rate'],
+      true,
+    ),
     ...each(['newAddresses', 'interception', 'limits', 'commands', 'deployments', 'fullDisks'], true),
     sidecars: 'a sidecar is a service of the Compose file: name that service',
     checkouts: 'containers run the images that the Compose file names: use the processes backend',
@@ -26,8 +29,8 @@ export const compose: Backend = {
     ...each(['files', 'disks'], 'Docker owns the volumes of containers: use `kill`, or the processes backend'),
     calls: 'Docker starts the programs, so Gameday does not see their system calls: use the processes backend',
     ...each(
-      ['rate', 'reset', 'stall'],
-      'the filters between containers only drop and delay packets: use `partition`, `latency` or `packet_loss`',
+      ['reset', 'stall'],
+      'the filters between containers only drop and delay packets: use `partition`, `latency`, `packet_loss` or `bandwidth`',
     ),
   },
   missingFields: (kind, { compose }) => (kind === 'upgrade' && !compose?.images ? ['`compose.images`'] : []),
