@@ -5,10 +5,19 @@ import type { SystemManifest } from '../../api/system.ts';
 import type { Systems } from '../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
-import { type Feature, refusalText, type Subject, supports, whyNot } from '../model/capabilities.ts';
+import {
+  type Feature,
+  refusalText,
+  type Subject,
+  supports,
+  type Withheld,
+  whyNot,
+  whyNotInjected,
+} from '../model/capabilities.ts';
 import { GamedayError } from '../model/error.ts';
 import type { RunRecord } from '../model/record.ts';
 import { flagWords } from '../model/repetition.ts';
+import type { FaultPlan } from '../model/scenario.ts';
 import type { Backend, Host, PlannedRun } from '../run/index.ts';
 import { BACKENDS } from './list.ts';
 
@@ -27,6 +36,7 @@ export class BackendChoice {
   readonly #allowed: readonly Backend[];
   /** Undefined if the choice is left to each scenario. */
   readonly #chosen: Backend | undefined;
+  #withheld: Promise<readonly Withheld[]> | undefined;
 
   /** Throws USAGE for a flag that would be ignored: the run might not be where it was meant to be. */
   constructor(flags: BackendFlagValues, host: Host, backends = BACKENDS) {
@@ -82,7 +92,13 @@ export class BackendChoice {
     return this.#chosen ?? this.#allowed.find((backend) => backend.isAskedForBy?.(manifest));
   }
 
-  /** Says why the backend cannot run a scenario that has passed its checks, or not as the command asks. Contacts nothing. */
+  /** What the user may not do in the place that the command line names. The place is asked once. */
+  withheld(): Promise<readonly Withheld[]> {
+    this.#withheld ??= this.#chosen?.withheldBy?.(this.#flags, this.#host) ?? Promise.resolve([]);
+    return this.#withheld;
+  }
+
+  /** Says why the backend cannot run a scenario that has passed its checks, or not as the command asks. Creates nothing. */
   async refusal(loaded: LoadedScenario, needs: Needs = {}): Promise<string | undefined> {
     const backend = this.backendFor(loaded);
     for (const [feature, askedBy] of Object.entries(needs) as [Feature, string | undefined][]) {
@@ -91,15 +107,30 @@ export class BackendChoice {
     }
     const reason =
       (loaded.scenario.simulator && whyNot(backend, 'virtualTime')) ??
-      (await backend.refusal?.(loaded, this.#flags, this.#host));
+      (await backend.refusal?.(loaded, this.#flags, this.#host)) ??
+      (await this.#withheldFault(backend, loaded));
     return reason && refusalText(backend, loaded.scenario, reason);
+  }
+
+  async #withheldFault(backend: Backend, { scenario, manifest }: LoadedScenario): Promise<string | undefined> {
+    if (scenario.faults.length === 0 || (await this.withheld()).length === 0) return undefined;
+    const place = { ...backend, withheld: await this.withheld() };
+    const whyNotFor = ({ kind }: FaultPlan) => whyNotInjected(place, kind, manifest);
+    const fault = scenario.faults.find(whyNotFor);
+    return fault && `it cannot inject "${fault.name}", since ${whyNotFor(fault)}`;
   }
 
   /** Lets the backend prepare a scenario that it has not refused. */
   async plan(loaded: LoadedScenario, moreArguments: readonly string[]): Promise<PlannedRun> {
     const backend = this.backendFor(loaded);
     const source = await backend.prepare(loaded, this.#flags, this.#host);
-    return { loaded, backend, source, arguments: [...this.#arguments(), ...moreArguments] };
+    const withheld = await this.withheld();
+    return {
+      loaded,
+      backend: withheld.length > 0 ? { ...backend, withheld } : backend,
+      source,
+      arguments: [...this.#arguments(), ...moreArguments],
+    };
   }
 
   #arguments(): string[] {

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import type { SystemManifest } from '../../api/system.ts';
 import { counted } from '../../basics/counted.ts';
+import { listText } from '../../basics/list_text.ts';
 import type { BackendChoice, BackendFlagValues } from '../backends/index.ts';
 import { clusterAlertNotes, monitoringProblems } from '../inputs/kubernetes/monitors/problems.ts';
 import { limitsOfSystem, scenarioLoader } from '../inputs/project.ts';
@@ -83,6 +84,8 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const problems = [...found.values()];
   const errors = problems.filter((problem) => problem.severity === 'error').length;
   const limits = await listLimits(manifests, scripts, rules);
+  for (const { faults, reason } of await choice.withheld())
+    limits.push(faults.length > 0 ? `you cannot inject ${listText(faults)}, since ${reason}` : reason);
   if ((await rules.promtool()) === undefined)
     limits.push('no promtool yet: functions and templates in rules are checked once a run has installed Prometheus');
   if (flags.json) printJson(context, { checked: entries.map((entry) => entry.file), problems, limits });

@@ -5,7 +5,10 @@ import { GamedayError, hasCode } from '../model/error.ts';
 import type { RunContext } from './run_context.ts';
 
 /** Returns whether it has warned, which it does for the first attempt of a kind. */
-export function noteBlocked({ journal, options }: Pick<RunContext, 'journal' | 'options'>, attempt: Attempt): boolean {
+export function noteBlocked(
+  { journal, options }: Pick<RunContext, 'journal'> & { options: Pick<RunContext['options'], 'emit'> },
+  attempt: Attempt,
+): boolean {
   const { blocked: before = [], phases, allow } = journal.record;
   const blocked = withAttempt(before, attempt, Date.now(), phases.at(-1)?.name === 'loading');
   journal.updateLater({ blocked });

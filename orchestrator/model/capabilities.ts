@@ -8,11 +8,20 @@ import { ABILITIES, type Abilities, type Ability, RARE_ABILITIES } from './abili
 import { FAULTS, type FaultKind, familyOf, IN_REAL_NODE } from './fault_kinds.ts';
 import type { Scenario } from './scenario.ts';
 
+/** Something that a place could do, but that this user is not permitted. */
+export interface Withheld {
+  /** The faults that it stops. */
+  readonly faults: readonly FaultKind[];
+  readonly reason: string;
+}
+
 /** Where members run. */
 export interface Place {
   /** The value of `--backend`, and of `backend` in `run.json`. */
   readonly name: string;
   readonly abilities: Abilities;
+  /** Known only once a run is planned. */
+  readonly withheld?: readonly Withheld[];
   /** The fields that the manifest lacks for a fault in this place, besides those that every place needs. */
   missingFields?(kind: FaultKind, manifest: SystemManifest): string[];
   /** Says why this system's parameters do not reach its members, although the place can pass them on. */
@@ -89,7 +98,8 @@ export function whyNotInjected(
   manifest: Pick<SystemManifest, 'nodeFaults'>,
 ): string | undefined {
   const isLeftToNode = familyOf(kind, manifest) !== familyOf(kind, {});
-  return firstLack(place, isLeftToNode ? IN_REAL_NODE : FAULTS[kind].requires);
+  const withheld = isLeftToNode ? undefined : place.withheld?.find(({ faults }) => faults.includes(kind));
+  return firstLack(place, isLeftToNode ? IN_REAL_NODE : FAULTS[kind].requires) ?? withheld?.reason;
 }
 
 /** The sentence with which a place refuses a scenario. */

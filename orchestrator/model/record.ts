@@ -123,6 +123,8 @@ export interface KubernetesRecord {
   readonly overlay: string;
   /** The version of the API server. */
   readonly version: string;
+  /** Why the copy was not sealed, which `--allow-unsealed` has allowed. */
+  readonly unsealed?: string;
   /** The command that deletes the run's objects; absent once they are all gone. */
   readonly cleanUp?: string;
   /**

@@ -72,10 +72,12 @@ export function kubernetesFacts({
   image,
   overlay,
   cleanUp,
+  unsealed,
 }: KubernetesRecord): (readonly [string, string])[] {
   return [
     ['Kubernetes', `${version}, context ${context}, namespace ${namespace}`],
     ['Pods', `image ${image}, overlay ${overlay}; their logs are in logs/`],
+    ...(unsealed === undefined ? [] : [['Not sealed', unsealed] as const]),
     ...(cleanUp === undefined ? [] : [['Removal not confirmed', `\`${cleanUp}\``] as const]),
   ];
 }

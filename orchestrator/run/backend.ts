@@ -11,7 +11,7 @@ import type { RunContext } from '../context/run_context.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import type { Cluster, ClusterOptions } from '../members/types.ts';
-import type { Place, Subject } from '../model/capabilities.ts';
+import type { Place, Subject, Withheld } from '../model/capabilities.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { Namespace } from '../programs/namespaces/own.ts';
 
@@ -36,6 +36,8 @@ export interface Backend<Flags = object> extends Place {
   scenarioOptions?(flags: Flags, host: Host): Partial<ScenarioOptions>;
   /** Returns a reason against the scenario that no ability expresses. `gameday check` calls it too, so it must not contact anything. */
   refusal?(loaded: LoadedScenario, flags: Flags, host: Host): string | undefined | Promise<string | undefined>;
+  /** Asks the place that the flags name what the user may not do there. It contacts nothing if they name none. */
+  withheldBy?(flags: Flags, host: Host): Promise<Withheld[]>;
   /** Says what this machine lacks for the scenario, such as root. `gameday check` shows it as a warning, and `prepare` must throw. */
   obstacle?(loaded: LoadedScenario): string | undefined;
   /** Called for every scenario before the first one runs. It may check the surroundings, but must create nothing. */

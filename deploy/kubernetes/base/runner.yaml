@@ -44,6 +44,7 @@ rules:
   - { apiGroups: [""], resources: [pods/log], verbs: [get] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [create, get] }
   - { apiGroups: [""], resources: [services, events], verbs: [list, watch] }
+  - { apiGroups: [networking.k8s.io], resources: [networkpolicies], resourceNames: [gameday-allowed], verbs: [patch] }
   - { apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list, watch, deletecollection] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -1,13 +1,17 @@
 /** Checks before a run creates anything: the cluster answers, has what the scenario needs, and grants this user the rights. */
 
-import type { Role } from 'kubernetes-types/rbac/v1.d.ts';
+import type { PolicyRule, Role } from 'kubernetes-types/rbac/v1.d.ts';
 import semver from 'semver';
 import { messageOf } from '../../../basics/message_of.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
+import type { Withheld } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { KubernetesObject } from '../../model/kubernetes.ts';
-import { resourceOf } from './copy/kinds.ts';
+import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
+import { type KubernetesObject, named, ofKind } from '../../model/kubernetes.ts';
+import { resourceOf, titleOf } from './copy/kinds.ts';
 import { type Kubectl, listOf } from './kubectl.ts';
+import { STOCK_IMAGES } from './stock_images.ts';
+import { GAMEDAY, RUNNER_ACCOUNT } from './types.ts';
 
 /** The first version with stable scheduling gates, which keep a killed node from starting again. */
 const VERSION_MIN = '1.30';
@@ -58,40 +62,27 @@ export async function serverVersion(kubectl: Kubectl, signal: AbortSignal): Prom
   return gitVersion;
 }
 
-/** A verb, and a resource written as `resource.group` or `resource/subresource`. */
-type Right = readonly [verb: string, resource: string];
+/** A verb, and a resource written as `resource.group` or `resource/subresource`, such as `get pods/log`. */
+type Right = string;
 
-/** The rights needed to create, watch and delete the objects, and to grant the runner its own rights. */
-function rightsFor(objects: readonly KubernetesObject[], makesNamespace: boolean): Right[] {
-  const each = (verbs: readonly string[], resources: readonly string[]) =>
-    verbs.flatMap((verb) => resources.map((resource): Right => [verb, resource]));
-  const granted = objects.flatMap((object) => (object.kind === 'Role' ? ((object as Role).rules ?? []) : []));
-  const rights = [
-    ...each(['create', 'get', 'list', 'delete'], makesNamespace ? ['namespaces'] : []),
-    ...each(['create', 'get', 'list', 'delete'], objects.map(resourceOf)),
-    ...each(['list', 'delete'], ['persistentvolumeclaims']),
-    ...each(['list'], ['events']),
-    ...granted.flatMap(({ apiGroups = [], resources = [], verbs }) =>
-      each(
-        verbs,
-        apiGroups.flatMap((group) => resources.map((resource) => (group === '' ? resource : `${resource}.${group}`))),
-      ),
-    ),
-  ];
-  return [...new Map(rights.map((right) => [right.join(), right])).values()];
+const EVICTION = 'create pods/eviction';
+const CADVISOR = 'get nodes/proxy';
+
+function each(verbs: readonly string[], resources: readonly string[]): Right[] {
+  return verbs.flatMap((verb) => resources.map((resource) => `${verb} ${resource}`));
 }
 
-/** Checks all rights in advance, so that a run neither stops halfway nor creates what it cannot delete. Throws KUBERNETES. */
-export async function requireRights(
-  kubectl: Kubectl,
-  objects: readonly KubernetesObject[],
-  makesNamespace: boolean,
-  signal: AbortSignal,
-): Promise<void> {
-  const rights = rightsFor(objects, makesNamespace);
-  const reviews = rights.map(([verb, full]) => {
-    const [, resource, subresource, group] = /^([^./]+)(?:\/([^.]+))?(?:\.(.+))?$/.exec(full)!;
-    const namespace = resource === 'namespaces' ? undefined : kubectl.namespace;
+function rightsOf({ apiGroups = [], resources = [], verbs }: PolicyRule): Right[] {
+  const inGroup = (group: string) => resources.map((resource) => (group === '' ? resource : `${resource}.${group}`));
+  return each(verbs, apiGroups.flatMap(inGroup));
+}
+
+/** Returns those of the rights that the user does not have. */
+async function lackingOf(kubectl: Kubectl, all: readonly Right[], signal: AbortSignal): Promise<Right[]> {
+  const rights = [...new Set(all)];
+  const reviews = rights.map((right) => {
+    const [, verb, resource, subresource, group] = /^(\S+) ([^./]+)(?:\/([^.]+))?(?:\.(.+))?$/.exec(right)!;
+    const namespace = right === CADVISOR || resource === 'namespaces' ? undefined : kubectl.namespace;
     return {
       apiVersion: 'authorization.k8s.io/v1',
       kind: 'SelfSubjectAccessReview',
@@ -100,18 +91,91 @@ export async function requireRights(
   });
   const words = ['create', '--filename=-', '--validate=false', '--output=jsonpath={.status.allowed}{"\\n"}'];
   const answers = (await kubectl.run(words, { input: listOf(reviews), signal })).trim().split('\n');
-  const lacking = rights.filter((_, place) => answers[place] !== 'true');
-  if (lacking.length === 0) return;
-  if (lacking.some(([, resource]) => resource === 'namespaces'))
-    throw new GamedayError(
+  return rights.filter((_, place) => answers[place] !== 'true');
+}
+
+/**
+ * Checks all rights in advance, so that a run neither stops halfway nor creates what it cannot delete. A user can grant only the
+ * rights that they have, so the Roles lose those others that a run can do without.
+ * @returns a warning for each Role of the chart that has lost some
+ * @throws KUBERNETES
+ */
+export async function requireRights(
+  kubectl: Kubectl,
+  objects: readonly KubernetesObject[],
+  makesNamespace: boolean,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const roles = ofKind<Role>(objects, 'Role');
+  const grantsOf = (role: Role | undefined) => (role?.rules ?? []).flatMap(rightsOf);
+  const needed = [
+    ...each(['create', 'get', 'list', 'delete'], makesNamespace ? ['namespaces'] : []),
+    ...each(['create', 'get', 'list', 'patch', 'delete'], objects.map(resourceOf)),
+    ...each(['create', 'get', 'list', 'delete'], ['configmaps']),
+    ...each(['list', 'delete'], ['persistentvolumeclaims']),
+    ...each(['list'], ['events']),
+    ...grantsOf(named(roles, 'Role', RUNNER_ACCOUNT)).filter((right) => right !== EVICTION),
+  ];
+  const lacking = await lackingOf(kubectl, [...needed, ...roles.flatMap(grantsOf)], signal);
+  const fatal = lacking.filter((right) => needed.includes(right));
+  if (fatal.length > 0) throw refusalOf(kubectl, fatal);
+  return roles.flatMap((role) => {
+    const lost = grantsOf(role).filter((right) => lacking.includes(right));
+    if (lost.length === 0) return [];
+    role.rules = role
+      .rules!.flatMap((rule) =>
+        rule.verbs.flatMap((verb) =>
+          rule.resources!.map((resource) => ({ ...rule, verbs: [verb], resources: [resource] })),
+        ),
+      )
+      .filter((rule) => !rightsOf(rule).some((right) => lost.includes(right)));
+    return role.metadata.name === RUNNER_ACCOUNT
+      ? []
+      : `${titleOf(role)} runs without what you may not grant: ${lost.join(', ')}`;
+  });
+}
+
+function refusalOf({ context, namespace }: Kubectl, lacking: readonly Right[]): GamedayError {
+  const byResource = Map.groupBy(lacking, (right) => right.split(' ')[1]);
+  if (byResource.has('namespaces'))
+    return new GamedayError(
       'KUBERNETES',
-      `you may not create, list and delete namespaces in the context ${kubectl.context}: name an empty namespace in which you have the role \`admin\`, with --namespace`,
+      `you may not create, list and delete namespaces in the context ${context}: name an empty namespace in which you have the role \`admin\`, with --namespace`,
     );
-  const lines = [...Map.groupBy(lacking, ([, resource]) => resource)].map(
-    ([resource, all]) => `  ${resource}: ${all.map(([verb]) => verb).join(', ')}`,
+  const lines = [...byResource].map(
+    ([resource, all]) => `  ${resource}: ${all.map((right) => right.split(' ')[0]).join(', ')}`,
   );
-  throw new GamedayError(
+  return new GamedayError(
     'KUBERNETES',
-    `you are missing permissions in the namespace ${kubectl.namespace}: ask for the ones below. The role \`admin\` has all\n${lines.join('\n')}`,
+    `you are missing permissions in the namespace ${namespace}: ask for the ones below, or for the role \`admin\`\n${lines.join('\n')}`,
   );
+}
+
+/** Returns the permissions that the user lacks, and that only some faults or series need. Creates nothing. */
+export async function withheldIn(kubectl: Kubectl, signal: AbortSignal): Promise<Withheld[]> {
+  const container = {
+    name: 'main',
+    image: STOCK_IMAGES.sidecar,
+    securityContext: { capabilities: { add: ['NET_ADMIN'] } },
+  };
+  const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: GAMEDAY }, spec: { containers: [container] } };
+  const [lacking, objection] = await Promise.all([
+    lackingOf(kubectl, [EVICTION, CADVISOR], signal),
+    // A namespace that does not exist yet will get the level of Pod Security that the run needs.
+    kubectl
+      .run(['create', '--dry-run=server', '--filename=-'], { input: listOf([pod]), signal })
+      .then(() => '', messageOf),
+  ]);
+  const all: (Withheld | false)[] = [
+    /NET_ADMIN|capabilit/i.test(objection) && {
+      faults: NAMESPACE_FAULTS,
+      reason: `the namespace ${kubectl.namespace} forbids the capability NET_ADMIN: ask for the Pod Security level \`privileged\` there, or leave out --namespace`,
+    },
+    lacking.includes(EVICTION) && { faults: ['evict'], reason: `you lack the permission \`${EVICTION}\`` },
+    lacking.includes(CADVISOR) && {
+      faults: [],
+      reason: `you lack the permission \`${CADVISOR}\`, so a run has no \`container_*\` series`,
+    },
+  ];
+  return all.filter((withheld) => withheld !== false);
 }

@@ -48,6 +48,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
         "Chart, kustomization or manifests to deploy, or 150, 1k, 5k, 10k (default: the manifest's)",
       ),
       new Option('--start-timeout <time>', 'How long to wait for machines and pods (default: 15m)').argParser(duration),
+      new Option('--allow-unsealed', 'Run even if the cluster does not enforce NetworkPolicies'),
     ],
     recorded: (flags, host) => ({
       image: imageOf(flags, host),
@@ -64,5 +65,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     targetMistake(loaded) ?? conflictOfNames(loaded.manifest) ?? overlayMistake(loaded, flags, host),
   // These are imported late, because they need the package `tar`.
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),
+  withheldBy: async (flags, host) =>
+    flags.context === undefined ? [] : (await import('./connection.ts')).withheldBy(flags, host),
   cleanUp: async (run, host) => (await import('./connection.ts')).removeLeft(run, host),
 };

@@ -2,10 +2,11 @@
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { writeRecord } from '../../context/directory.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
+import type { Withheld } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { Host, Source, StoredRun } from '../../run/index.ts';
-import { requireContext, serverVersion } from './access.ts';
+import { requireContext, serverVersion, withheldIn } from './access.ts';
 import { removeOwned } from './claim.ts';
 import { imageOf, type KubernetesFlags } from './flags.ts';
 import { Kubectl } from './kubectl.ts';
@@ -25,9 +26,17 @@ export async function prepareRun(loaded: LoadedScenario, flags: KubernetesFlags,
     namespace: flags.namespace,
     version: await serverVersion(kubectl, signal),
     image: imageOf(flags, host),
+    allowsUnsealed: flags.allowUnsealed === true,
     startTimeoutMs: flags.startTimeout ?? START_TIMEOUT_MS,
   };
   return kubernetesSource(loaded, destination, await overlayOf(loaded, flags.overlay, host));
+}
+
+export async function withheldBy({ context, namespace }: KubernetesFlags, host: Host): Promise<Withheld[]> {
+  // No namespace has this name, just as none has that of the next run.
+  const kubectl = await connect(context, namespace ?? 'gameday-next', host);
+  await serverVersion(kubectl, host.signal);
+  return withheldIn(kubectl, host.signal);
 }
 
 export async function removeLeft({ directory, record }: StoredRun, host: Host): Promise<string | undefined> {

@@ -11,6 +11,7 @@ export interface KubernetesFlags {
   readonly overlay?: string;
   /** Milliseconds. */
   readonly startTimeout?: number;
+  readonly allowUnsealed?: boolean;
 }
 
 export function imageOf({ image }: KubernetesFlags, { environment }: Host): string | undefined {

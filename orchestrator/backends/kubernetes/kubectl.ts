@@ -49,6 +49,11 @@ export class Kubectl {
     return (child.stdio[3] as Socket).once('close', () => child.kill('SIGKILL'));
   }
 
+  /** The program and its arguments, for another process to run. */
+  commandLine(words: readonly string[]): string[] {
+    return [this.binary, ...this.#arguments(words)];
+  }
+
   #arguments(words: readonly string[]): string[] {
     const context = this.context === undefined ? [] : [`--context=${this.context}`];
     return [...context, `--namespace=${this.namespace}`, ...words];

@@ -14,6 +14,8 @@ export const WORK = {
   programs: 'bin',
   /** The order. It is sent when the copy's pods are ready. */
   order: 'order.json',
+  /** What the seal has blocked before the order. */
+  blocked: 'blocked.json',
   /** The run directory. */
   run: 'run',
   /** The socket on which the runner speaks HTTP/2. Only `kubectl exec` reaches it. */

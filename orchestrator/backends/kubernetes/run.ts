@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import type { StorageClass } from 'kubernetes-types/storage/v1.d.ts';
 import { knownSecrets, mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import type { Journal } from '../../context/journal.ts';
@@ -14,14 +15,15 @@ import { learnObjects } from '../../inputs/secrets/kubernetes.ts';
 import { hasClusterSetUp } from '../../members/cluster_set_up.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
 import { leadsExporters } from '../../model/exporters.ts';
-import { type KubernetesObject, named, templateOf } from '../../model/kubernetes.ts';
+import { type KubernetesObject, type Named, named, templateOf } from '../../model/kubernetes.ts';
 import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { Source } from '../../run/index.ts';
 import { requireRights } from './access.ts';
 import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
-import type { Copy } from './copy/objects.ts';
-import { deploy } from './deployment.ts';
+import { adopt, type Copy } from './copy/objects.ts';
+import { fitStorage } from './copy/storage.ts';
+import { type DeploymentOptions, deploy } from './deployment.ts';
 import { leadPods } from './exporters.ts';
 import { Kubectl } from './kubectl.ts';
 import type { WithChart } from './manifest.ts';
@@ -31,6 +33,7 @@ import type { Overlay } from './overlay.ts';
 import { RunnerInputs } from './runner_inputs.ts';
 import { RunnerLink } from './runner_link.ts';
 import { runnerObjects } from './runner_objects.ts';
+import { Seal } from './seal/seal.ts';
 import { fetchResults, sendFiles, sendOrder } from './transfer.ts';
 import { RUNNER } from './types.ts';
 
@@ -44,6 +47,7 @@ export interface Destination {
   /** The version of the API server. */
   readonly version: string;
   readonly startTimeoutMs: number;
+  readonly allowsUnsealed: boolean;
 }
 
 /** How long a run waits until its objects are gone. An interrupted run has seven seconds in all. */
@@ -68,8 +72,10 @@ class KubernetesRun {
   readonly #secret = randomBytes(32).toString('hex');
   readonly #kubectl: Kubectl;
   readonly #faultToken: string | undefined;
-  readonly #runner: readonly KubernetesObject[];
+  /** The runner's objects, and the policies of the seal. */
+  readonly #runner: KubernetesObject[];
   readonly #copy: Copy;
+  readonly #seal: Seal;
   /** True from when the runner gets the order until its results are fetched. */
   #holdsResults = false;
   #intervalsMs: readonly number[] | undefined;
@@ -93,6 +99,7 @@ class KubernetesRun {
     };
     this.#runner = runnerObjects(overlay.objects, settings);
     this.#copy = runCopy(overlay, loaded, settings);
+    this.#seal = new Seal(this.#kubectl, overlay, this.#copy.stages.flat(), loaded.manifest);
     learnObjects(this.#objects);
   }
 
@@ -119,8 +126,7 @@ class KubernetesRun {
     // `down --all` finds the pods of a killed run by these names in its record.
     knownSecrets().keepReadable([context, namespace, claim.cleanUp, ...Object.values(claim.owned)]);
     const kubernetes = { context, namespace, image, overlay: this.#overlay.folder, version };
-    const note = (now: KubernetesRecord) => journal.update({ kubernetes: now, backendFacts: kubernetesFacts(now) });
-    note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
+    this.#note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
     const pods = podCount(this.#copy.stages.flat(), loaded.manifest.kubernetes?.operated);
     emit(progress(`${pods} ${pods === 1 ? 'pod' : 'pods'} in the namespace ${namespace} of ${context}`));
     if ('chart' in loaded.manifest) for (const text of this.#copy.changes) emit(progress(text));
@@ -131,26 +137,40 @@ class KubernetesRun {
     } finally {
       const keepsResults = this.#holdsResults && !signal.aborted;
       const left = keepsResults ? this.#resultsAdvice(claim) : await this.#remove(claim);
-      if (left === undefined) note(kubernetes);
+      claim.endWatch({ isDismissed: keepsResults || left === undefined });
+      if (left === undefined) this.#note(kubernetes);
       // The runner has the only copy of the results, so `down --all` must leave it alone.
-      else if (keepsResults) note({ ...kubernetes, cleanUp: claim.cleanUp });
+      else if (keepsResults) this.#note({ ...kubernetes, cleanUp: claim.cleanUp });
       emit(
         left === undefined ? progress('removed everything that the run created') : { type: 'warning', message: left },
       );
     }
   }
 
+  #note(record: KubernetesRecord): void {
+    const { unsealed } = this.#journal.record.kubernetes ?? {};
+    const kubernetes = { ...(unsealed && { unsealed }), ...record };
+    this.#journal.update({ kubernetes, backendFacts: kubernetesFacts(kubernetes) });
+  }
+
   /** Checks the cluster, the rights and the namespace. Creates nothing. */
   async #check(): Promise<Claim> {
     const { signal, emit } = this.#options;
     const kubectl = this.#kubectl;
-    const objects = this.#objects;
     emit(progress('checking the cluster', true));
+    // Each stage may take its time, and so may the runner's upload, the probe and the last pods.
+    const startMs = (this.#copy.stages.length + 3) * this.#destination.startTimeoutMs;
+    const policies = await this.#seal.prepare(this.#runner, startMs, signal);
+    for (const policy of policies) adopt(policy, { namespace: kubectl.namespace, mark: this.#mark });
+    this.#runner.unshift(...policies);
+    const objects = this.#objects;
     const isNew = this.#destination.namespace === undefined || (await isNewNamespace(kubectl, signal));
-    await requireRights(kubectl, objects, isNew, signal);
+    const warnings = await requireRights(kubectl, objects, isNew, signal);
     const claim = new Claim(kubectl, { runId: this.#journal.record.id, mark: this.#mark, objects, isNew });
-    await claim.requireFree(signal);
-    for (const message of await otherRuns(kubectl, signal)) emit({ type: 'warning', message });
+    await claim.requireFit(signal);
+    const classes = await kubectl.list<Named<StorageClass>>(['storageclasses'], { signal }).catch(() => undefined);
+    warnings.push(...fitStorage(objects, classes), ...(await otherRuns(kubectl, signal)));
+    for (const message of warnings) emit({ type: 'warning', message });
     return claim;
   }
 
@@ -174,8 +194,28 @@ class KubernetesRun {
     emit(progress('sending Gameday to the runner', true));
     await sendFiles(kubectl, inputs, signal);
     const { operated } = loaded.manifest.kubernetes ?? {};
-    await deploy(kubectl, this.#copy.stages, { ...waiting, operated, needsSetUp: hasClusterSetUp(loaded.manifest) });
+    await this.#closeSeal(waiting);
+    try {
+      await deploy(kubectl, this.#copy.stages, { ...waiting, operated, needsSetUp: hasClusterSetUp(loaded.manifest) });
+    } catch (caught) {
+      const { blocked, error } = await this.#seal.explain(caught, signal);
+      this.#journal.update({ blocked });
+      throw error;
+    }
     return inputs;
+  }
+
+  /** Throws KUBERNETES if the seal does not hold, unless the user has allowed that. */
+  async #closeSeal(waiting: DeploymentOptions): Promise<void> {
+    const { signal, emit } = this.#options;
+    emit(progress('testing the seal', true));
+    const unsealed = await this.#seal.close((probe) => deploy(this.#kubectl, [[probe]], waiting), signal);
+    if (unsealed === undefined) return emit(progress('the seal holds: pods reach only the copy and `allow`'));
+    const risk = `${unsealed}, so the copy could reach your real services by their addresses`;
+    if (!this.#destination.allowsUnsealed)
+      throw new GamedayError('KUBERNETES', `${risk}. Nothing of it has started: change that, or pass --allow-unsealed`);
+    this.#note({ ...this.#journal.record.kubernetes!, unsealed });
+    emit({ type: 'warning', message: risk });
   }
 
   async #conduct({ variables }: RunnerInputs): Promise<void> {
@@ -222,7 +262,7 @@ class KubernetesRun {
       this.#kubectl,
       `--namespace ${this.#kubectl.namespace} cp ${RUNNER}:/work/${WORK.run} results`,
     );
-    return `the runner is kept for its results; it stops the nodes at the end of the scenario.\n  fetch them: ${copy}\n  judge them: gameday recheck ./results\n  remove it:  ${claim.cleanUp}`;
+    return `the runner is kept for its results; it stops the nodes at the end of the scenario, and removes the run a day later.\n  fetch them: ${copy}\n  judge them: gameday recheck ./results\n  remove it:  ${claim.cleanUp}`;
   }
 }
 

@@ -6,6 +6,8 @@ export const GAMEDAY = 'gameday';
 export const RUNNER = 'runner';
 /** The name of the runner's ServiceAccount, Role and RoleBinding. */
 export const RUNNER_ACCOUNT = 'gameday-runner';
+/** The name of the ConfigMap that locks the namespace. Only one run can create it. */
+export const LOCK = 'gameday-run';
 /** The label on every object that a run creates. Its value is unique to the run. */
 export const RUN_LABEL = 'gameday/run';
 export const ROLE_LABEL = 'gameday/role';

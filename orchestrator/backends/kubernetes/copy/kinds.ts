@@ -21,6 +21,11 @@ export const KEPT_KINDS: readonly string[] = [
   'CronJob.batch',
 ];
 
+/** Whether an object of a run is a custom resource, which an operator acts on. */
+export function isOperated(object: KubernetesObject): boolean {
+  return object.kind !== 'NetworkPolicy' && !KEPT_KINDS.includes(fullKind(object));
+}
+
 /** Returns the object's type as kubectl and Roles write it, such as `deployments.apps`. */
 export function resourceOf(object: KubernetesObject): string {
   const plural = (kind: string) => kind.replace(/(?<![aeiou])y$/, 'ie').replace(/(?<=s|x|ch|sh)$/, 'e');

@@ -2,7 +2,7 @@
 
 import { GamedayError } from '../../../model/error.ts';
 import { type KubernetesObject, named, templateOf } from '../../../model/kubernetes.ts';
-import { titleOf } from './kinds.ts';
+import { isOperated, titleOf } from './kinds.ts';
 
 export interface Need {
   readonly kind: string;
@@ -48,8 +48,9 @@ export function needsOf(by: KubernetesObject): Need[] {
   );
 }
 
-/** @param operated the objects of operators, which name what they create after them */
-export function unmetNeeds(objects: readonly KubernetesObject[], operated: readonly KubernetesObject[]): Need[] {
+/** An operator is taken to create all that is named after its object. */
+export function unmetNeeds(objects: readonly KubernetesObject[]): Need[] {
+  const operated = objects.filter(isOperated);
   return objects
     .flatMap(needsOf)
     .filter(({ kind, name }) => !named(objects, kind, name))

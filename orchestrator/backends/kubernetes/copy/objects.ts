@@ -9,7 +9,7 @@ import { GamedayError } from '../../../model/error.ts';
 import { fullKind, type KubernetesObject, type Labels, named, templateOf } from '../../../model/kubernetes.ts';
 import { RUN_LABEL } from '../types.ts';
 import { claimsOf, makeHarmless, type Removed } from './harmless.ts';
-import { KEPT_KINDS, titleOf } from './kinds.ts';
+import { isOperated, KEPT_KINDS, titleOf } from './kinds.ts';
 import { needsOf, refuseUnmet, unmetNeeds } from './needs.ts';
 import { stagesOf, turnOf } from './stages.ts';
 
@@ -51,13 +51,12 @@ export function copyOf(objects: readonly KubernetesObject[], settings: CopySetti
   const changes = leftOut.length > 0 ? [`left out ${leftOut.map(titleOf).join(', ')}`] : [];
   const turns = new Map(kept.map((object) => [object, turnOf(object)!]));
   const specs = JSON.stringify(all, (key, value) => (key === 'labels' || key === 'annotations' ? undefined : value));
-  const operated = kept.filter((object) => !KEPT_KINDS.includes(fullKind(object)));
   for (const object of kept) {
     const removed = new Set<string>();
-    if (!operated.includes(object)) confine(object, specs, (what) => removed.add(what));
+    if (!isOperated(object)) confine(object, specs, (what) => removed.add(what));
     if (removed.size > 0) changes.push(`${titleOf(object)} runs without ${[...removed].join(', ')}`);
   }
-  const added = [...supplied, ...standIns([...kept, ...supplied], operated, settings, changes)];
+  const added = [...supplied, ...standIns([...kept, ...supplied], settings, changes)];
   const [first = [], ...later] = stagesOf(turns);
   const stages = [[...added, ...first], ...later];
   for (const object of stages.flat()) adopt(object, settings);
@@ -143,13 +142,8 @@ function suppliedObjects({ secrets = {}, configMaps = {} }: CopySettings): Kuber
 }
 
 /** Returns empty claims and ServiceAccounts in place of those that exist only at home. */
-function standIns(
-  objects: KubernetesObject[],
-  operated: KubernetesObject[],
-  settings: CopySettings,
-  changes: string[],
-) {
-  const needs = unmetNeeds(objects, operated);
+function standIns(objects: KubernetesObject[], settings: CopySettings, changes: string[]) {
+  const needs = unmetNeeds(objects);
   const isClaim = (kind: string) => kind === 'PersistentVolumeClaim';
   const made = needs.filter(({ kind }) => isClaim(kind) || (kind === 'ServiceAccount' && !settings.isPrepared));
   const pulls = objects.flatMap((object) => templateOf(object)?.spec.imagePullSecrets ?? []).map(({ name }) => name!);

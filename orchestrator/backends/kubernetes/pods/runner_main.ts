@@ -20,6 +20,7 @@ import { RUN_FILES } from '../../../model/record.ts';
 import { runLive, runRegistry } from '../../../run/index.ts';
 import { inChart, inPods } from '../manifest.ts';
 import { type Order, WORK } from '../order.ts';
+import { serveCopy } from '../seal/in_runner.ts';
 import { Api } from './api.ts';
 import { podDriver } from './driver.ts';
 import { LinkServer } from './link_server.ts';
@@ -36,8 +37,10 @@ process.env.SSL_CERT_FILE ??= join(work, 'certificates.pem');
 writeFileSync(join(work, 'certificates.pem'), rootCertificates.join('\n'));
 const api = new Api();
 const roster = new PodRoster(api, await Watched.open(api, 'pods', new AbortController().signal));
+const seal = serveCopy(work, api, roster.pods);
 await until(() => existsSync(join(work, WORK.order)), { withinMs: Number.POSITIVE_INFINITY, everyMs: 100 });
 await runOrder(JSON.parse(readFileSync(join(work, WORK.order), 'utf8')) as Order);
+seal.finish();
 console.log(`the run is over, and its results are in ${join(work, WORK.run)}`);
 
 async function runOrder(order: Order): Promise<void> {
@@ -48,6 +51,7 @@ async function runOrder(order: Order): Promise<void> {
   knownSecrets().learnVariables({ ...variables, GAMEDAY_SECRET: secret, GAMEDAY_ADMIN_TOKEN: faultToken }, true);
   const journal = new Journal({ id: record.id, path }, record);
   const link = new LinkServer(journal);
+  seal.begin({ journal, options: { emit: (event) => link.emit(event) } });
   const early = new AbortController();
   link.listen(join(work, WORK.socket), (cutShort) => {
     // All times of the load are on the runner's clock.
