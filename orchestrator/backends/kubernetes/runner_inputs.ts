@@ -17,8 +17,11 @@ const OF_GAMEDAY = [
   '{api,basics,checkers,orchestrator,tools,services,simulator,loadtests,alerts,prometheus,scenarios}/**',
 ];
 const NOT_OF_GAMEDAY = ['**/{testing,testdata,templates}/**', '**/*.{md,go,sum}'];
-/** Only the command and the nodes of the four systems use these large packages. */
-const PACKAGES_NOT_SENT = /^(postman-collection|openapi-sampler|@zip\.js\/.+|gun|@opentelemetry\/(?!api$).+|tar)$/;
+/** Only the command and the nodes of the four systems use these packages. They are large, or built for this machine. */
+const PACKAGES_NOT_SENT = new Set([
+  ...['postman-collection', 'openapi-sampler', '@zip.js', 'tar', '@peculiar'],
+  ...['gun', '@opentelemetry', '@nats-io', '@node-rs', 'fastify', 'pino'],
+]);
 const NOT_OF_PACKAGE = ['**/*.{md,map}', '**/*.d.{ts,mts,cts}'];
 /** Code may compute the names of these, so all are sent. */
 const OF_HOME = ['**/*.{ts,mts,cts,js,mjs,cjs}', 'loadtests/**', `${K6_LIBRARY}/*`];
@@ -66,7 +69,8 @@ export class RunnerInputs {
     const files = [root, dirname(root)].map((folder) => join(folder, 'package.json')).slice(0, IS_CLONE ? 1 : 2);
     for (const file of files.filter(isFile)) this.files.add(file);
     const { dependencies } = JSON.parse(readFileSync(files.at(-1)!, 'utf8'));
-    for (const name of Object.keys(dependencies)) if (!PACKAGES_NOT_SENT.test(name)) this.#followPackage(root, name);
+    for (const name of Object.keys(dependencies))
+      if (!PACKAGES_NOT_SENT.has(name.split('/')[0]!)) this.#followPackage(root, name);
   }
 
   #addMatches(cwd: string, patterns: readonly string[], leftOut: readonly string[] = []): void {

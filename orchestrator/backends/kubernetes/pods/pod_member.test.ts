@@ -44,13 +44,18 @@ function gated(uid: string) {
 function watched(...first: Fixture[]) {
   const reports: unknown[] = [];
   const calls: string[] = [];
+  const events: object[] = [];
   const api: Fixture = {
-    ask: async (path: string, { method, body }: Fixture) => calls.push(`${method} ${path} ${JSON.stringify(body)}`),
+    ask: async (path: string, { method, body }: Fixture = {}) =>
+      method ? calls.push(`${method} ${path} ${JSON.stringify(body)}`) : { items: events },
     exec: async () => {
       calls.push('STOP');
       const ended = Promise.withResolvers();
-      const stdin = { end: () => ended.resolve(calls.push('KILL')) };
-      return { stdin, stdout: new PassThrough().end('\n'), exitCode: ended.promise };
+      const stdin = new PassThrough().resume().on('finish', () => {
+        calls.push('KILL');
+        ended.resolve(0);
+      });
+      return { stdin, stdout: new PassThrough().end('\n'), stderr: new PassThrough().end(), exitCode: ended.promise };
     },
   };
   const pods = new Map((first.length > 0 ? first : [pod()]).map((each) => [each.metadata.uid, each]));
@@ -66,8 +71,8 @@ function watched(...first: Fixture[]) {
   const roster = new PodRoster(api, all as never);
   let isServing = false;
   const members = roster.slotsFor([], []).map((slot) => {
-    const events = { onLost: (how: string) => reports.push(how), onReleased: () => roster.update() };
-    const member = new PodMember({ ...slot, ...events, api, logFile: 'none', isServing: () => isServing } as never);
+    const hooks = { onLost: (how: string) => reports.push(how), onReleased: () => roster.update() };
+    const member = new PodMember({ ...slot, ...hooks, api, logFile: 'none', isServing: () => isServing } as never);
     member.ends.listen(({ code }, details) => reports.push({ code, ...details }));
     return member;
   });
@@ -77,7 +82,7 @@ function watched(...first: Fixture[]) {
     for (const change of changes) listener(pods.set(change.metadata.uid, change) && change, false);
     await turn();
   };
-  return { member: members[0]!, members, reports, calls, see };
+  return { member: members[0]!, members, reports, calls, events, see };
 }
 
 const LOST = expect.stringContaining('lost its pod');
@@ -138,6 +143,18 @@ test('a kill ends the processes in place, and the images come back at the start'
   const patch = (image: string) => expect.stringMatching(`^PATCH pods/first .*"image":"${image}"`);
   expect(calls).toEqual(['STOP', patch('gameday/KILLED'), 'KILL', patch('api:1')]);
   expect([member.state, reports]).toEqual(['running', []]);
+});
+
+test.each([
+  [0, 1],
+  [1, 0],
+])('if the kubelet stops %d containers during a pause, the end after it counts as %d exits', async (kills, exits) => {
+  const { member, reports, see, events } = watched();
+  await member.pause();
+  events.push(...Array(kills).fill({}));
+  await member.resume();
+  await see(pod({ lastState: ended(0, 'Completed') }));
+  expect(reports).toHaveLength(exits);
 });
 
 test('in a rollout, each new pod takes the place of the one that leaves', async () => {

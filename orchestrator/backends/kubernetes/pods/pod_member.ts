@@ -62,6 +62,9 @@ export class PodMember implements Member {
   #exit: ExitStatus | undefined;
   #startedAt: number | undefined;
   #expectedReplacements = 0;
+  #paused: { readonly pod: Named<Pod>; readonly kills: number } | undefined;
+  /** The containers that the kubelet has begun to stop during a pause. */
+  readonly #doomed = new Set<string | undefined>();
   /** The pod that the last fault has stopped: as it was before, and as it was seen last. */
   #stopped: { readonly before: Named<Pod>; readonly isKilled: boolean; last: Named<Pod>; isGone?: boolean } | undefined;
 
@@ -154,13 +157,26 @@ export class PodMember implements Member {
   }
 
   async pause(): Promise<void> {
-    await pausePod(this.#api, this.pod!.metadata.name);
+    const pod = this.pod!;
+    this.#paused = { pod, kills: await this.#countKills(pod) };
+    await pausePod(this.#api, pod.metadata.name);
     this.#ordered = 'paused';
   }
 
+  /** A liveness probe is meant to end a program that does not answer. The kubelet's SIGTERM arrives when that goes on. */
   async resume(): Promise<void> {
-    await resumePod(this.#api, this.pod!.metadata.name);
+    const { pod, kills } = this.#paused!;
+    await resumePod(this.#api, pod.metadata.name);
+    if ((await this.#countKills(pod)) > kills)
+      for (const { containerID } of ownContainers(pod)) this.#doomed.add(containerID);
     this.#ordered = 'running';
+  }
+
+  /** Counts how often the kubelet has begun to stop a container of the pod. */
+  async #countKills({ metadata }: Named<Pod>): Promise<number> {
+    const query = new URLSearchParams({ fieldSelector: `involvedObject.uid=${metadata.uid},reason=Killing` });
+    const { items } = await this.#api.ask<{ items: { count?: number }[] }>(`events?${query}`);
+    return items.reduce((sum, { count = 1 }) => sum + count, 0);
   }
 
   openShell(_: unknown, directory: string): Shell {
@@ -213,8 +229,7 @@ export class PodMember implements Member {
     if (ending === undefined || !this.#isFirstEnd(ending.containerID) || !this.#options.isServing()) return;
     const { exitCode: code, reason = '', message = '', finishedAt } = ending;
     if (!OWN_ENDS.includes(reason) || !finishedAt) return this.#options.onLost(`unexpectedly ${endingText(ending)}`);
-    // A liveness probe is meant to end a program that does not answer.
-    const wasPaused = this.#ordered === 'paused';
+    const wasPaused = this.#ordered === 'paused' || this.#doomed.has(ending.containerID);
     const status = { code, signal: null, isOutOfMemory: reason === 'OOMKilled' };
     if (isMain) {
       if (!state?.running && !wasPaused) this.#exit = status;
