@@ -71,8 +71,8 @@ test('without a kubeconfig it says how to get a cluster', async () => {
 
 test.each([
   ['systems/kv', 0, /^$/],
-  ['systems/graph', 2, /it needs a StatefulSet and a headless Service named kv/],
-  ['systems', 2, /systems cannot be built: /],
+  ['systems/graph', 2, /it has no StatefulSet kv/],
+  ['none', 2, /expected a chart, a kustomization or manifests, or one of 10k/],
 ])('check builds the overlay %s, without a cluster', async (name, code, output) => {
   const overlay = join(import.meta.dirname, '../../../deploy/kubernetes', name);
   requests.length = 0;

@@ -74,7 +74,7 @@ test('without rights, all that are missing are listed before anything is made', 
   await fails(
     playground.deploy('kv/smoke', '--namespace', namespace),
     4,
-    /you are missing permissions in the namespace.*\n {2}statefulsets.apps: create, delete, patch\n/s,
+    /you are missing permissions in the namespace.*\n {2}statefulsets.apps: create, .*delete/s,
   );
 });
 
@@ -136,7 +136,7 @@ test('a node that ends at its start', async () => {
   await fails(
     playground.deploy('kv/smoke', '--overlay', folder),
     4,
-    /exits during startup\n.*exited with code 1: error: the Secret gameday needs/,
+    /exits during startup.*\n.*exited with code 1: error: the Secret gameday needs/,
   );
 });
 
@@ -182,39 +182,13 @@ test.each(['pods in the namespace', 'running for'])('Ctrl-C after "%s" removes e
   await until(async () => (await playground.left()).length === 0, { withinMs: 120_000, everyMs: 1000 });
 });
 
-test('after `kill -9` the run ends by itself and stops its nodes; the next one says how to remove it', async () => {
-  const namespace = await playground.makeNamespace();
-  const first = playground.deploy('kv/smoke', '--ci', '--namespace', namespace);
-  await first.says('running for', START_MS);
-  first.signal('SIGKILL');
-  const { id, kubernetes } = playground.record();
-  await fails(
-    playground.deploy('kv/smoke', '--namespace', namespace),
-    4,
-    `is in use by the run ${id}: wait for it, or name another one. If it was killed, remove it: ${kubernetes!.cleanUp!}`,
-  );
-  const pods = async () => (await playground.kubectl.list(['pods'])).map(({ metadata }) => metadata.name).join();
-  await until(
-    async () =>
-      (await pods()) === 'runner' && (await playground.kubectl.run(['logs', 'runner'])).includes('the run is over'),
-    { withinMs: 120_000, everyMs: 1000 },
-  );
-  const results = `${playground.directory}/results`;
-  await playground.kubectl.run(['cp', 'runner:/work/run', results]);
-  expect((await playground.run('recheck', results)).stdout).toContain('✔ PASS');
-  await playground.kubectl.run(kubernetes!.cleanUp!.split(' ').slice(1));
-  expect(await playground.kubectl.list(['pods,statefulsets,persistentvolumeclaims,services,secrets'])).toEqual([]);
-});
-
-test('after `kill -9`, `down --all` removes the pods', async () => {
-  const namespace = await playground.makeNamespace();
-  const run = playground.deploy('kv/smoke', '--ci', '--namespace', namespace);
-  await run.says('running for', START_MS);
+test.each(['in the namespace', 'running for'])('after `kill -9` at "%s", everything is removed', async (moment) => {
+  const run = playground.deploy('kv/smoke', '--ci');
+  await run.says(moment, START_MS);
+  const left = () => playground.left();
+  await until(async () => (await left()).includes('Pod/runner'), { withinMs: START_MS, everyMs: 500 });
   run.signal('SIGKILL');
-  await run.ended;
-  expect(await playground.left()).toContain('Pod/runner');
-  const { code, stdout } = await playground.run('down', '--all');
-  expect(stdout).toContain(`removed its pods from the namespace ${namespace}`);
-  expect(code).toBe(0);
-  expect(await playground.left()).toEqual([]);
+  await until(async () => (await left()).length === 0, { withinMs: 120_000, everyMs: 1000 });
+  expect((await playground.run('down', '--all')).code).toBe(0);
+  expect(playground.record().kubernetes!.cleanUp).toBeUndefined();
 });

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { SystemManifest } from '../../../api/system.ts';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { type Rendered, renderChart } from '../../inputs/kubernetes/render.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
@@ -23,6 +24,7 @@ export interface Overlay extends Rendered {
  * @param word the value of `--overlay`
  */
 export async function withPods(manifest: SystemManifest, word: string | undefined, home: string): Promise<WithChart> {
+  if (home === PROJECT_ROOT) return inPods(manifest);
   const given = word === undefined ? undefined : folderOf(word, home, process.cwd());
   const own = join(home, FOLDER, 'systems', manifest.name);
   const path = given ?? manifest.kubernetes?.path ?? (existsSync(own) ? own : undefined);

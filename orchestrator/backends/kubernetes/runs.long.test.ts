@@ -5,7 +5,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { testWith } from '../../../basics/testing/needs.ts';
+import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import { Homes } from '../../testing/bare/home.ts';
 import { type Gameday, root } from '../../testing/cli.ts';
 import { ClusterPlayground, context } from './testing/cluster.ts';
@@ -28,10 +28,12 @@ async function passes(run: Gameday) {
   return playground.record();
 }
 
-test('kv: the pod of the leader is deleted under load, stays away, and comes back with its data', async () => {
+test('kv: the leader is killed under load, stays down, and comes back with its data', async () => {
   const namespace = await playground.makeNamespace();
   const pods = async () =>
-    (await playground.kubectl.list(['pods', '--selector=gameday/role=node'])).map(({ metadata }) => metadata.uid);
+    (await playground.kubectl.list<Pod>(['pods', '--selector=gameday/role=node'])).map(
+      ({ status }) => status!.containerStatuses![0]!.containerID,
+    );
   const run = playground.deploy('kv/leader-kill', '--namespace', namespace);
   await run.says('running for', START_MS);
   const before = await pods();
@@ -56,7 +58,7 @@ test('kv: the pod of the leader is deleted under load, stays away, and comes bac
   expect((await playground.run('recheck')).code).toBe(0);
 });
 
-test('avalanche: a pod with a fifth of the nodes is deleted under load', async () => {
+test('avalanche: a pod with a fifth of the nodes is killed under load', async () => {
   const file = scenario(
     'avalanche',
     `nodes: 25
@@ -77,7 +79,7 @@ criteria:
   expect(kubernetes!.cleanUp).toBeUndefined();
 });
 
-test('counter: one of three NATS servers is deleted', async () => {
+test('counter: one of three NATS servers is killed', async () => {
   const file = scenario(
     'counter',
     `groups: { nats: 3 }
@@ -126,7 +128,8 @@ test.each([
   const namespace = await playground.makeNamespace();
   const file = scenario(
     'kv',
-    'load: { script: kv/steady.ts, rate: 20/s, duration: 25s }\ncriteria: [{ alert: NotLinearizable, expect: silent }, { alert: others, not_judged: they may fire or not }]',
+    // Only a pod that a fault may strike shares its processes, and so has a program that is not process 1.
+    'load: { script: kv/steady.ts, rate: 20/s, duration: 25s }\nfaults: [{ name: naps, at: 22s, pause: node:0, heal_after: 1s }]\ncriteria: [{ alert: NotLinearizable, expect: silent }, { alert: others, not_judged: they may fire or not }]',
   );
   const run = playground.deploy(file, '--namespace', namespace);
   await run.says('running for', START_MS);
@@ -137,9 +140,7 @@ test.each([
   expect(run.said).toContain('3 nodes have the same state');
 });
 
-const withChaosMesh = testWith('chaos-mesh', process.env.GAMEDAY_TEST_CHAOS_MESH === 'running');
-
-withChaosMesh('Chaos Mesh cuts the leader off', async () => {
+test('the filter cuts the leader off', async () => {
   const file = scenario(
     'kv',
     `load: { script: kv/steady.ts, rate: 50/s, duration: 35s }
@@ -154,22 +155,14 @@ criteria:
   await passes(playground.deploy(file));
 });
 
-withChaosMesh('latency is injected, or on a kernel without netem the run is inconclusive', async () => {
+test('the filter delays the packets between all nodes', async () => {
   const file = scenario(
     'kv',
     `load: { script: kv/steady.ts, rate: 20/s, duration: 25s }
 faults: [{ name: slow, at: 2s, latency: all, delay: 20ms, heal_after: 8s }]
 `,
   );
-  const run = playground.deploy(file);
-  if (process.env.GAMEDAY_TEST_NETEM !== 'no') return void (await passes(run));
-  expect((await run.ended).code).toBe(3);
-  const { inconclusive, verdict } = playground.record();
-  expect(inconclusive).toEqual([]);
-  expect(verdict!.evidence!.find(({ kind }) => kind === 'faults')!.findings.map(({ text }) => text)).toEqual([
-    expect.stringMatching(/Chaos Mesh did not inject it: .*unable to set tcs/),
-  ]);
-  expect(await playground.left()).toEqual([]);
+  await passes(playground.deploy(file));
 });
 
 test("a user's system that has pods and no `start`", async () => {
