@@ -96,8 +96,9 @@ async function loadedScenario({ record, root, chart, kubernetes }: Order): Promi
   const systems = await (manifestFile === undefined
     ? Systems.project(sent(root))
     : Systems.file(sent(manifestFile), work));
-  // The runner need not obtain the manifest's tools, since the nodes' images have them.
-  const own = { ...(await systems.manifest(scenario.system)), tools: [], kubernetes };
+  // The runner need not obtain the manifest's tools, since the nodes' images have them. Only the command can
+  // render the chart, whose rules are among the record's files.
+  const own = { ...(await systems.manifest(scenario.system)), tools: [], kubernetes, files: record.files };
   const written = chart === undefined ? inPods(own) : inChart(own, chart);
   const { workload } = scenario.load;
   const manifest = withWorkloadCheckers(workload === undefined ? written : forWorkloads(written), workload);
