@@ -15,7 +15,7 @@ const CROWDING = { machineBusy: 0.7, cores: 0.5, ofMembers: 3 };
 export type Generator = 'the bridge' | 'k6';
 
 /** What making a load has cost. Sides with the same `host` share a process, so each counts the k6 of both. */
-interface Strain {
+export interface Strain {
   readonly host: string;
   readonly bridgeSeconds: number;
   readonly k6Seconds: number;
