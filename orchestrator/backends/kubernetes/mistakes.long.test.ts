@@ -36,23 +36,6 @@ function overlay(patch: object) {
   return playground.directory;
 }
 
-/** From now on commands act as a service account of the test's namespace. */
-async function actAs(account: string) {
-  const token = (await playground.kubectl.run(['create', 'token', account])).trim();
-  const config = JSON.parse(await playground.kubectl.run(['config', 'view', '--minify', '--flatten', '--output=json']));
-  config.users[0].user = { token };
-  playground.environment.KUBECONFIG = playground.file('kubeconfig', JSON.stringify(config));
-}
-
-const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'person' } };
-const role = (name: string) => ({
-  apiVersion: 'rbac.authorization.k8s.io/v1',
-  kind: 'RoleBinding',
-  metadata: { name: 'person' },
-  roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name },
-  subjects: [{ kind: 'ServiceAccount', name: 'person' }],
-});
-
 test('without --context nothing is deployed, although the current context would work', async () => {
   const before = await runs();
   await fails(
@@ -64,8 +47,8 @@ test('without --context nothing is deployed, although the current context would 
 });
 
 test('without rights, all that are missing are listed before anything is made', async () => {
-  const namespace = await playground.makeNamespace(account, role('view'));
-  await actAs('person');
+  const namespace = await playground.makeNamespace();
+  await playground.actAs('view');
   await fails(
     playground.deploy('kv/smoke'),
     4,
@@ -79,8 +62,8 @@ test('without rights, all that are missing are listed before anything is made', 
 });
 
 test('the role `admin` in one namespace is enough', async () => {
-  const namespace = await playground.makeNamespace(account, role('admin'));
-  await actAs('person');
+  const namespace = await playground.makeNamespace();
+  await playground.actAs('admin');
   await fails(
     playground.deploy('kv/smoke', '--ci', '--namespace', namespace),
     0,

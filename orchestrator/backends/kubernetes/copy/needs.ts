@@ -64,7 +64,7 @@ export function refuseUnmet(needs: readonly Need[]): void {
   const lines = fields.map(([field, all]) => {
     const entries = [...Map.groupBy(all, ({ name }) => name)].map(([name, uses]) => {
       const keys = [...new Set(uses.flatMap(({ keys }) => keys))];
-      return `'${name}': { ${(keys.length > 0 ? keys : ['KEY']).map((key) => `'${key}': 'test'`).join(', ')} }`;
+      return `'${name}': { ${(keys.length > 0 ? keys : ['KEY']).map((key) => `'${key}': 'TEST_VALUE'`).join(', ')} }`;
     });
     return `  ${field}: { ${entries.join(', ')} },`;
   });

@@ -158,7 +158,7 @@ spec:
 
 test('says how to supply a Secret that the chart lacks, and stands in for a claim', () => {
   expect(() => copy(NEEDY)).toThrow(
-    /Pod api needs the Secret db-app.*\n {2}secrets: { 'db-app': { 'password': 'test' } },$/,
+    /Pod api needs the Secret db-app.*\n {2}secrets: { 'db-app': { 'password': 'TEST_VALUE' } },$/,
   );
   const { titles, changes } = copy(NEEDY, { secrets: { 'db-app': { password: 'test' } } });
   expect(titles).toEqual([['Secret db-app', 'ServiceAccount api', 'PersistentVolumeClaim uploads', 'Pod api']]);

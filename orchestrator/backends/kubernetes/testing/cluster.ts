@@ -19,6 +19,22 @@ export class ClusterPlayground extends Playground {
     return name;
   }
 
+  /** From now on commands act as a person who has this ClusterRole, and only in the test's namespace. */
+  async actAs(role: string): Promise<void> {
+    const { kubectl } = this;
+    await kubectl.run(['create', 'serviceaccount', 'person']);
+    await kubectl.run([
+      'create',
+      'rolebinding',
+      'person',
+      `--clusterrole=${role}`,
+      `--serviceaccount=${kubectl.namespace}:person`,
+    ]);
+    const config = JSON.parse(await kubectl.run(['config', 'view', '--minify', '--flatten', '--output=json']));
+    config.users[0].user = { token: (await kubectl.run(['create', 'token', 'person'])).trim() };
+    this.environment.KUBECONFIG = this.file('kubeconfig', JSON.stringify(config));
+  }
+
   /** Starts `gameday run` in the cluster. */
   deploy(...words: string[]) {
     return this.start('run', ...words, '--backend', 'kubernetes', '--context', context);
