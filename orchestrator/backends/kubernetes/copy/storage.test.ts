@@ -17,7 +17,7 @@ const USUAL = [
   storageClass('kept-files', { provisioner: 'efs', ...RETAIN }),
 ];
 
-function fit(storageClassName: string | undefined, classes: typeof USUAL | undefined) {
+function fitted(storageClassName: string | undefined, classes: typeof USUAL | undefined) {
   const claim = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
@@ -36,16 +36,16 @@ test.each([
   ['manual', 'usual', 1],
   ['unknown', 'usual', 1],
 ])('a claim of the class %s gets %s', (wanted, given, notes) => {
-  expect(fit(wanted, USUAL)).toEqual([given, notes]);
+  expect(fitted(wanted, USUAL)).toEqual([given, notes]);
 });
 
 test('avoids a default class that retains, and warns if there is no other', () => {
   const retaining = storageClass('kept', RETAIN, true);
-  expect(fit(undefined, [retaining, storageClass('other')])).toEqual(['other', 1]);
-  expect(fit(undefined, [retaining])).toEqual(['kept', 1]);
+  expect(fitted(undefined, [retaining, storageClass('other')])).toEqual(['other', 1]);
+  expect(fitted(undefined, [retaining])).toEqual(['kept', 1]);
 });
 
 test('takes the default class if the classes cannot be listed, and refuses if there is none', () => {
-  expect(fit('manual', undefined)).toEqual([undefined, 1]);
-  expect(() => fit(undefined, [])).toThrow('no default storage class');
+  expect(fitted('manual', undefined)).toEqual([undefined, 1]);
+  expect(() => fitted(undefined, [])).toThrow('no default storage class');
 });

@@ -1,4 +1,4 @@
-// @needs time kubernetes
+// @needs kubernetes
 
 /** A chart that would do harm, in a real cluster. */
 import { globSync, readFileSync } from 'node:fs';
