@@ -35,6 +35,6 @@ export interface ScrapedPods {
   now(): Discoverable;
   /** Returns the position of the member whose present pod it is. */
   positionOf(pod: KubernetesObject): number | undefined;
-  /** Returns the targets with the series of the cluster, each with `__address__`. */
-  pages(): readonly Labels[];
+  /** The targets with the series of the cluster, each with `__address__`. */
+  readonly pages: readonly Labels[];
 }

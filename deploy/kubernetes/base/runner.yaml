@@ -46,6 +46,11 @@ rules:
   - { apiGroups: [""], resources: [services, events], verbs: [list, watch] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], resourceNames: [gameday-allowed], verbs: [patch] }
   - { apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list, watch, deletecollection] }
+  # For the series of kube-state-metrics.
+  - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list, watch] }
+  - { apiGroups: [apps], resources: [replicasets], verbs: [list, watch] }
+  - { apiGroups: [batch], resources: [jobs], verbs: [list, watch] }
+  - { apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list, watch] }
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

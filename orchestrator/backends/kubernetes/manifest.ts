@@ -3,6 +3,7 @@
 import type { NodeGroup, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
 import { entryOf } from '../../inputs/kubernetes/entry.ts';
+import { jobsOfChart } from '../../inputs/kubernetes/monitors/plan.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
 import { type Workload, workloadsOf } from '../../inputs/kubernetes/workloads.ts';
 import type { Containers, WithContainers } from '../../model/containers.ts';
@@ -40,6 +41,8 @@ export function inChart(written: SystemManifest, chart: Rendered): WithChart {
     ...(manifest.groups && { groups: Object.fromEntries(groupsOf(manifest).map(sized)) }),
     containers: containersOf([...new Set([...[...ofGroup.values()].flat(), ...workloads])], nodes),
     chart,
+    // Monitors say where the metrics are.
+    ...(jobsOfChart(chart, manifest.kubernetes!).length > 0 && { metrics: manifest.metrics ?? { path: '/metrics' } }),
     readyWithinSeconds: manifest.readyWithinSeconds ?? READY_SECONDS,
   };
 }

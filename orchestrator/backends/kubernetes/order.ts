@@ -16,6 +16,8 @@ export const WORK = {
   order: 'order.json',
   /** What the seal has blocked before the order. */
   blocked: 'blocked.json',
+  /** The latest `Poll.containerSeries`. */
+  containerSeries: 'containers.txt',
   /** The run directory. */
   run: 'run',
   /** The socket on which the runner speaks HTTP/2. Only `kubectl exec` reaches it. */
@@ -55,6 +57,8 @@ export interface Poll {
   readonly bytes: Readonly<Record<string, number>>;
   /** Asks the runner to end the load early. */
   readonly cutShort?: RunRecord['cutShort'];
+  /** The kubelets' page of metrics on the copy's containers, if there is a new one. */
+  readonly containerSeries?: string | undefined;
 }
 
 export interface News {

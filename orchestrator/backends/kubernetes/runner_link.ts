@@ -17,6 +17,7 @@ import { GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { type Entrance, openEntrance } from '../../programs/relay.ts';
 import type { Kubectl } from './kubectl.ts';
+import { followKubelets } from './kubelets.ts';
 import { endingText } from './obstacles.ts';
 import { NEWS_PATH, type News, type Poll, WORK } from './order.ts';
 import { programInRunner } from './runner_objects.ts';
@@ -36,7 +37,10 @@ export class RunnerLink {
   readonly #seen = { events: 0, revision: 0, bytes: {} as Record<string, number> };
   /** The ports on this machine, by the runner's. */
   readonly #entrances = new Map<string, Entrance>();
+  readonly #closed = new AbortController();
   #session: ClientHttp2Session | undefined;
+  /** The page that the runner does not have yet. */
+  #containerSeries: string | undefined;
 
   constructor(
     kubectl: Kubectl,
@@ -55,6 +59,12 @@ export class RunnerLink {
   async follow(): Promise<string | undefined> {
     const { signal, emit } = this.#options;
     let lostAt: number | undefined;
+    const warn = (message: string) => emit({ type: 'warning', message });
+    const take = (page: string) => {
+      this.#containerSeries = page;
+    };
+    const isOfChart = this.#journal.record.deadMonitors !== undefined;
+    if (isOfChart) void followKubelets(this.#kubectl, take, warn, this.#closed.signal);
     for (; ; await delay(lostAt === undefined ? POLL_MS : RETRY_MS, undefined, { signal })) {
       const news = await this.#poll().catch(() => void this.#disconnect());
       signal.throwIfAborted();
@@ -81,6 +91,7 @@ export class RunnerLink {
   }
 
   close(): void {
+    this.#closed.abort();
     for (const entrance of this.#entrances.values()) entrance.close();
     // The configuration has the full address of `--remote-write`. The results have one without secrets.
     rmSync(join(this.#journal.directory.path, RUN_FILES.prometheus), { recursive: true, force: true });
@@ -89,7 +100,12 @@ export class RunnerLink {
 
   async #poll(): Promise<News> {
     this.#session ??= this.#connect();
-    const poll: Poll = { ...this.#seen, cutShort: this.#journal.record.cutShort };
+    const poll: Poll = {
+      ...this.#seen,
+      cutShort: this.#journal.record.cutShort,
+      containerSeries: this.#containerSeries,
+    };
+    this.#containerSeries = undefined;
     const stream = this.#open(NEWS_PATH)!.setEncoding('utf8');
     stream.setTimeout(ANSWER_MS, () => stream.destroy());
     return (await json(stream.end(JSON.stringify(poll)))) as News;

@@ -28,7 +28,7 @@ const OPERATOR_INTERVAL_MS = 30_000;
 /** The job of the targets that no monitor has. The cluster's pages name the namespace and the pod of each series. */
 const [ADDED, OF_CLUSTER] = [{ job_name: 'members' }, { job_name: 'cluster', honor_labels: true }];
 /** A pod shares these labels with the one that replaces it. */
-const LASTING = ['job', 'namespace', 'service', 'endpoint', 'container'];
+const LASTING = /^(job|namespace|service|endpoint|container|app|app_kubernetes_io_(name|component))$/;
 
 export class ChartScrapes {
   readonly #cluster: Cluster;
@@ -78,7 +78,7 @@ export class ChartScrapes {
       nodes: nodes.map((node) => {
         const main = targets.find(({ position, isMain }) => isMain && position === node.index);
         if (main === undefined) return { ...node, scraped: false };
-        const lasting = Object.fromEntries(Object.entries(main.labels).filter(([name]) => LASTING.includes(name)));
+        const lasting = Object.fromEntries(Object.entries(main.labels).filter(([name]) => LASTING.test(name)));
         const lastingLabels = this.#cluster.scrapedPods && lasting;
         return { ...node, scraped: undefined, target: seriesLabels(main.labels), lastingLabels };
       }),
@@ -143,7 +143,7 @@ export class ChartScrapes {
   /** An address that several targets share gets the longest of their timeouts. */
   routes(): Routes {
     const waits = this.#context.options.loaded.manifest.metrics?.timeoutSeconds === undefined;
-    const all = [...this.#targets.now().map(({ labels }) => labels), ...(this.#cluster.scrapedPods?.pages() ?? [])];
+    const all = [...this.#targets.now().map(({ labels }) => labels), ...(this.#cluster.scrapedPods?.pages ?? [])];
     const byAddress = Map.groupBy(all, (labels) => proxiedAddress(urlOf(labels)));
     return new Map(
       [...byAddress].map(([address, same]) => {
@@ -165,7 +165,7 @@ export class ChartScrapes {
     const present = this.#present();
     const groups = [
       ...present.map(({ job, labels, position }) => groupOf(labels, job?.settings ?? ADDED, position)),
-      ...(this.#cluster.scrapedPods?.pages() ?? []).map((labels) => groupOf(labels, OF_CLUSTER)),
+      ...(this.#cluster.scrapedPods?.pages ?? []).map((labels) => groupOf(labels, OF_CLUSTER)),
     ];
     const text = JSON.stringify(groups);
     if (text === this.#written) return;

@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { afterEach, expect, jest, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { layoutOf } from '../../inputs/compose/layout.ts';
+import { relabelled } from '../../inputs/compose/scrape_relabelling.ts';
+import { mappings } from '../../inputs/compose/yaml_file.ts';
 import { TeamScrapes } from './team_scrapes.ts';
 
 const folder = temporaryFolder();
@@ -65,4 +67,43 @@ test("each target has the timeout of the team's file, and is halted only if all 
   const names = ['api', 'cart', 'mail'];
   expect(names.map((name) => team.routes().get(`${name}:80`)?.timeoutMs)).toEqual([10_000, 25_000, 4000]);
   expect(names.map((name) => team.addressesOf([0]).includes(`${name}:80`))).toEqual([true, false, true]);
+});
+
+test("the targets of the team's file get the labels that the chart's rules ask for", () => {
+  const file = join(folder, 'chart.yml');
+  writeFileSync(file, "scrape_configs: [{ job_name: app, static_configs: [{ targets: ['api:80'] }] }]");
+  const project = { name: 'shop', services: { api: { image: 'x', expose: ['80'] } } };
+  const containers = {
+    layout: layoutOf(project, file, { compose: { file: '', services: ['api'] } }),
+    folder,
+    publishedPort: () => 1,
+    ipOf: () => undefined,
+    isStopped: () => false,
+    positionOf: () => 0,
+  };
+  const inChart = [{ job: 'shop-api', namespace: 'shop', pod: 'shop-api-0', instance: '192.0.2.1:80' }];
+  const labelsFor = (...expressions: string[]) => {
+    const team = new TeamScrapes(
+      containers,
+      expressions.map((expr) => ({ expr })),
+      () => undefined,
+      inChart,
+    );
+    team.start('http://127.0.0.1:1');
+    team.freeze();
+    const [{ labels, target }] = team.listed as [(typeof team.listed)[number]];
+    const byPrometheus = relabelled({ job: 'app', __address__: 'api:80' }, mappings(target!.job.relabel_configs));
+    expect({ ...byPrometheus, instance: 'api:80' }).toEqual({ ...labels, __address__: 'api:80' });
+    return labels;
+  };
+  expect(labelsFor('up{job="shop-api", namespace="shop"}')).toEqual({
+    job: 'shop-api',
+    namespace: 'shop',
+    instance: 'api:80',
+  });
+  expect(labelsFor('up{job="app"}', 'sum by (pod) (up{job="shop-api"})')).toEqual({
+    job: 'app',
+    pod: 'shop-api-0',
+    instance: 'api:80',
+  });
 });

@@ -21,6 +21,7 @@ import { openFront } from './front.ts';
 import type { PodCopy } from './pod_copy.ts';
 import { PodMember } from './pod_member.ts';
 import type { PodRoster } from './pod_roster.ts';
+import { withSeries } from './series/cluster_series.ts';
 import { Watched } from './watched.ts';
 
 const LOGS_AT_ONCE = 8;
@@ -70,7 +71,7 @@ async function connect(namespace: Namespace, order: Order, options: ClusterOptio
     },
   });
   isServing = true;
-  return { ...cluster, front };
+  return withSeries({ ...cluster, front }, copy);
 }
 
 function podMembers({ api, roster }: Namespace, options: ClusterOptions, run: RunContext, isServing: () => boolean) {

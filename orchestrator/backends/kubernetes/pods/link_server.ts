@@ -7,9 +7,10 @@ import { globSync } from 'tinyglobby';
 import type { RunEvent } from '../../../context/events.ts';
 import type { Journal } from '../../../context/journal.ts';
 import { readFrom } from '../../../files/growing_file.ts';
+import { replaceFile } from '../../../files/replace_file.ts';
 import { RUN_FILES, type RunRecord } from '../../../model/record.ts';
 import { relayTo } from '../../../programs/relay.ts';
-import { NEWS_PATH, type News, type Poll } from '../order.ts';
+import { NEWS_PATH, type News, type Poll, WORK } from '../order.ts';
 
 /** The files that the live page reads. They only grow while the load runs. */
 const MIRRORED = [RUN_FILES.requests, `${RUN_FILES.prometheus}/**`, `!${RUN_FILES.prometheus}/targets`];
@@ -36,6 +37,8 @@ export class LinkServer {
       if (path !== NEWS_PATH) return relayTo(Number(path.slice(1)), stream);
       const poll = (await json(stream.iterator({ destroyOnReturn: false }))) as Poll;
       if (poll.cutShort !== undefined) onCutShort(poll.cutShort);
+      if (poll.containerSeries !== undefined)
+        replaceFile(join(socket, '..', WORK.containerSeries), poll.containerSeries);
       stream.end(JSON.stringify(this.#news(poll)));
     };
     // A broken connection must not end the run. The command polls again.

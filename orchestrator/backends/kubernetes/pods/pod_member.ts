@@ -39,7 +39,7 @@ const END_MS_MAX = 60_000;
 /** A volume may have to move to another machine, and the kubelet may wait five minutes before a restart. */
 const START_MS_MAX = 420_000;
 /** The kubelet cannot start this image, and asks no registry for it, since a name must have no capitals. */
-const HELD_IMAGE = 'gameday/KILLED';
+export const HELD_IMAGE = 'gameday/KILLED';
 
 export class PodMember implements Member {
   readonly name: string;
