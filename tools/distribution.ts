@@ -102,8 +102,7 @@ export interface OptionalDistribution extends BinaryDistribution {
 
 /** Programs written in Go: one release archive, or built from the module in `tools/<name>/`. */
 export interface GoDistribution extends Source<Tool & { readonly goPackage: string }> {
-  /** The release is absent for a distribution that is always built. */
-  readonly release?: Release;
+  readonly release: Release;
   readonly build: {
     /** Folder of `tools/` whose go.mod and go.sum pin it. */
     readonly module: string;

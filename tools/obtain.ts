@@ -234,9 +234,8 @@ async function download(distribution: ReleasedDistribution, order: Order, direct
 async function build(distribution: GoDistribution, order: Order, directory: string): Promise<void> {
   const { names, tried, builds, onStep } = order;
   const module = await openModule(moduleOf(distribution), order);
-  const [cause, ways] = isReleased(distribution)
-    ? [`the download failed (${tried.at(-1)?.reason})`, 'set HTTPS_PROXY or GAMEDAY_MIRROR, or put it on the PATH']
-    : [`no version ${distribution.accepts} is on the PATH`, 'put it there'];
+  const cause = `the download failed (${tried.at(-1)?.reason})`;
+  const ways = 'set HTTPS_PROXY or GAMEDAY_MIRROR, or put it on the PATH';
   onStep('explaining', `${cause}, so it is built from source, once. To avoid that, ${ways}.`);
   const binaries = Object.fromEntries(names.map((name) => [name, distribution.tools[name]!.goPackage]));
   await builds.build(module, { ...distribution.build, binaries, directory });
@@ -292,9 +291,7 @@ function accessTo(distribution: Distribution): string {
   }
   if (hasInstructions(distribution)) return `install ${distribution.name} (${distribution.instructions}), or ${site}`;
   if (!isGo(distribution)) return 'give npm access to its registry (HTTPS_PROXY, or "npm config set registry <URL>")';
-  const go = 'install Go (https://go.dev/dl) or micromamba';
-  if (!isReleased(distribution)) return `put it on the PATH, or ${go}`;
-  return `${site}, or ${go}`;
+  return `${site}, or install Go (https://go.dev/dl) or micromamba`;
 }
 
 function describe({ tools, attempts, remedy }: ToolFailure): string {

@@ -36,8 +36,6 @@ export type Counts =
 export type Lift = () => Promise<Counts | undefined>;
 
 export interface Network {
-  /** See `Fault.isGradual`. */
-  readonly isGradual?: true;
   /** The address at which another process can take the network over. */
   readonly controlUrl?: string | undefined;
   /** Returns the reason why this machine or cluster cannot have a kind of rule that its backend offers. */

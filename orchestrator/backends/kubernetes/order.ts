@@ -45,6 +45,8 @@ export interface Order {
   readonly remoteWrite?: Endpoint;
   /** See `LedPods`. */
   readonly intervalsMs?: readonly number[] | undefined;
+  /** The link filter by architecture, compressed and in Base64. Present if the scenario has a network fault. */
+  readonly filters?: Readonly<Record<string, string>> | undefined;
   /** Whether a poll may have `cutShort`. */
   readonly mayEndEarly: boolean;
 }

@@ -25,15 +25,17 @@ import { adopt, type Copy } from './copy/objects.ts';
 import { fitStorage } from './copy/storage.ts';
 import { type DeploymentOptions, deploy } from './deployment.ts';
 import { leadPods } from './exporters.ts';
+import { obtainFilters } from './filters.ts';
 import { Kubectl } from './kubectl.ts';
 import type { WithChart } from './manifest.ts';
 import { podCount, type RunSettings, runCopy } from './objects.ts';
-import { WORK } from './order.ts';
+import { type Order, WORK } from './order.ts';
 import type { Overlay } from './overlay.ts';
 import { RunnerInputs } from './runner_inputs.ts';
 import { RunnerLink } from './runner_link.ts';
 import { runnerObjects } from './runner_objects.ts';
 import { Seal } from './seal/seal.ts';
+import { hasNetworkFaults } from './sidecar.ts';
 import { fetchResults, sendFiles, sendOrder } from './transfer.ts';
 import { RUNNER } from './types.ts';
 
@@ -78,6 +80,7 @@ class KubernetesRun {
   readonly #seal: Seal;
   /** True from when the runner gets the order until its results are fetched. */
   #holdsResults = false;
+  #filters: Order['filters'];
   #intervalsMs: readonly number[] | undefined;
 
   constructor(destination: Destination, overlay: Overlay, options: RunOptions, journal: Journal) {
@@ -120,6 +123,7 @@ class KubernetesRun {
     const { signal, emit, loaded } = this.#options;
     journal.update({ scenario: { ...journal.record.scenario, inPods: true } });
     const claim = await this.#check();
+    if (hasNetworkFaults(loaded.scenario)) this.#filters = await obtainFilters(this.#kubectl, this.#options);
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;
     const image = templateOf(named(this.#runner, 'Pod', RUNNER)!)!.spec.containers[0]!.image!;
@@ -229,6 +233,7 @@ class KubernetesRun {
       root,
       variables,
       mark: this.#mark,
+      filters: this.#filters,
       mayEndEarly: options.cutShort !== undefined,
     };
     await sendOrder(

@@ -51,6 +51,6 @@ function rightsIn(pod: PodSpec, filtersPackets: boolean): Container['securityCon
   const [user] = users.size === 1 && !filtersPackets ? users : [];
   const common = { allowPrivilegeEscalation: false, seccompProfile: { type: 'RuntimeDefault' } };
   if (user) return { ...common, runAsUser: user, runAsNonRoot: true, capabilities: { drop: ['ALL'] } };
-  const add = filtersPackets ? ['KILL', 'NET_ADMIN', 'NET_RAW', 'MKNOD'] : ['KILL'];
+  const add = filtersPackets ? ['KILL', 'NET_ADMIN', 'NET_RAW'] : ['KILL'];
   return { ...common, runAsUser: 0, runAsNonRoot: false, capabilities: { drop: ['ALL'], add } };
 }

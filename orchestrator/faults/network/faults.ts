@@ -24,7 +24,6 @@ const USE_PROXIES =
 export function networkFaults(network: Network | string, count: number): Readonly<Record<LinkKind, Fault>> {
   const fault = (kind: LinkKind): Fault => ({
     kind,
-    isGradual: typeof network !== 'string' && network.isGradual,
     available: () => (typeof network === 'string' ? network : (network.whyNot?.(kind) ?? true)),
     async inject(strike) {
       if (typeof network === 'string') throw new Error(network);

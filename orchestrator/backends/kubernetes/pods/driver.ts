@@ -18,6 +18,7 @@ import { RUN_LABEL } from '../types.ts';
 import type { Api } from './api.ts';
 import { serviceDomain } from './domain.ts';
 import { openFront } from './front.ts';
+import { openNetwork } from './network.ts';
 import type { PodCopy } from './pod_copy.ts';
 import { PodMember } from './pod_member.ts';
 import type { PodRoster } from './pod_roster.ts';
@@ -58,6 +59,7 @@ async function connect(namespace: Namespace, order: Order, options: ClusterOptio
   roster.follow(members);
   const copy: PodCopy = { api, pods: roster.pods, events, members, order, run, signal: ended.signal };
   const front = await openFront(copy);
+  const network = await openNetwork(copy);
   const cluster = await connectCluster(members, options, {
     plan: { secret, faultToken },
     advice: ': their pods run, so check their ports and DNS',
@@ -71,7 +73,7 @@ async function connect(namespace: Namespace, order: Order, options: ClusterOptio
     },
   });
   isServing = true;
-  return withSeries({ ...cluster, front }, copy);
+  return withSeries({ ...cluster, front, network }, copy);
 }
 
 function podMembers({ api, roster }: Namespace, options: ClusterOptions, run: RunContext, isServing: () => boolean) {
