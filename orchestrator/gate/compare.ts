@@ -129,6 +129,8 @@ async function planSides(
       const plan = await context.plan(own);
       const lack = whyNot(plan.backend, 'gate');
       if (lack !== undefined) throw new Error(lack);
+      if (plan.source.driver === undefined && plan.source.visit === undefined)
+        throw new Error("two copies on Kubernetes need a chart in the manifest's `kubernetes`, and no --namespace");
       if (stored !== undefined && plan.source.visit !== undefined)
         throw new Error('a stored result of this machine is no base for a cluster: pass a commit or a value as --base');
       plans.set(side, plan);

@@ -33,7 +33,7 @@ import { addToHistory, type HistoryEntry, readHistory } from './regression/histo
 import { isUndisturbed } from './regression/outcome.ts';
 import { toSeries } from './regression/series.ts';
 import { gateResult } from './report/result.ts';
-import { findScenarios, loadScenario } from './scenarios.ts';
+import { findScenarios, isLocal, loadScenario } from './scenarios.ts';
 import { GATES } from './stored.ts';
 import { build, treeOf } from './versions/build.ts';
 import { contains } from './versions/difference.ts';
@@ -70,12 +70,11 @@ export async function runGate(options: GateOptions, host: GateHost): Promise<Gat
       : await measure(plan, scenarios, await openContext(scenarios, directory, options, host));
 
   const { base, head, expected, skipped } = plan;
-  const isLocal = scenarios.every((each) => host.scenarioOptions.placeOf!(each).abilities.local === true);
   const record: GateRecord = {
     version: 1,
     id,
     startedAt: startedAt.getTime(),
-    machine: isLocal ? machineText() : 'a Kubernetes cluster',
+    machine: scenarios.every((each) => isLocal(each, host)) ? machineText() : 'a Kubernetes cluster',
     expected,
     sides: { base: recorded(base), head: recorded(head) },
     systems: mask([...skipped, ...measured]),

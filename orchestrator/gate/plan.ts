@@ -11,12 +11,13 @@ import type { GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
 import type { Side, SystemResult } from './record.ts';
 import { PAIRS_MAX, PAIRS_MIN } from './regression/sequence.ts';
-import { droppedFaults, loadScenario } from './scenarios.ts';
+import { droppedFaults, isLocal, loadScenario } from './scenarios.ts';
 import { findStored, type Stored } from './stored.ts';
 import { EXPECTED, findWaiver } from './versions/waiver.ts';
 
 /** The estimated time for one pair, including the start of the clusters and of k6. */
 const PAIR_MS = 25_000;
+const PAIR_IN_PODS_MS = 60_000;
 
 export type GatePlan = PlanOfVersions | PlanOfValues;
 
@@ -147,8 +148,9 @@ export function announcePlan(
   plan: GatePlan,
   scenarios: readonly LoadedScenario[],
   { pairs }: GateOptions,
-  { say }: GateHost,
+  host: GateHost,
 ): void {
+  const { say } = host;
   const { base, head, leavesOutChanges, expected, waiverWarning, branchPoint } = plan;
   say('base', 'systems' in base ? `${base.name}; without pairs the bounds are wider` : base.name);
   say('head', `${head.name}${leavesOutChanges ? '; uncommitted changes are not measured' : ''}`);
@@ -164,7 +166,9 @@ export function announcePlan(
     const { system } = loaded.scenario;
     const run = 'systems' in base ? base.systems.get(system)!.run : undefined;
     const [unit, eachMs] =
-      'systems' in base ? ['trials', run ? expectedRunMs(run.scenario) : PAIR_MS] : ['pairs', PAIR_MS];
+      'systems' in base
+        ? ['trials', run ? expectedRunMs(run.scenario) : PAIR_MS]
+        : ['pairs', isLocal(loaded, host) ? PAIR_MS : PAIR_IN_PODS_MS];
     const minutes = counts.map((count) => Math.ceil((count * eachMs) / 60_000)).join(' to ');
     say(
       'plan',

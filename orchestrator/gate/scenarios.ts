@@ -63,6 +63,11 @@ export async function loadScenario(
   throw new GamedayError('USAGE', `the gate has to start both versions of ${loaded.manifest.name}, but ${lack}`);
 }
 
+/** Whether the sides run on this machine. */
+export function isLocal(loaded: LoadedScenario, { scenarioOptions }: GateHost): boolean {
+  return scenarioOptions.placeOf!(loaded).abilities.local === true;
+}
+
 /** Says which faults of the scenario the gate leaves out. */
 export function droppedFaults({ scenario: { id, faults } }: LoadedScenario): string[] {
   const names = listText([...new Set(faults.map(({ name }) => name))]);

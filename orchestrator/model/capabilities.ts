@@ -60,7 +60,7 @@ export const FEATURES = {
   crashPoints: ['Crash points', 'calls'],
   logLines: ['Faults on log lines', 'logs'],
   search: ['`gameday search`', 'realTime', 'freshClusters', 'local'],
-  gate: ['`gameday gate`', 'realTime', 'freshClusters', 'local'],
+  gate: ['`gameday gate`', 'realTime', 'freshClusters'],
   dependencies: ['`--dependencies`', 'realTime', 'freshClusters', 'delay'],
   capacity: ['`--capacity`', 'load', 'realTime'],
   resume: ['`gameday resume`', 'adoption'],

@@ -102,7 +102,7 @@ export interface Visit {
   readonly argument: unknown;
   /** The nodes of visits with the same value share their machines if they can. */
   readonly neighbours: string;
-  /** `call` returns one of the methods that the visitor serves. Arguments travel as JSON, and results as structured clones. */
+  /** `call` returns one of the methods that the visitor serves. Arguments travel as JSON, and results as structured clones. It must not reject. */
   use(call: <Method>(name: string) => Method): Promise<void>;
 }
 

@@ -18,7 +18,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     ...each(['logs', 'freshClusters', 'faultEndpoints', 'clients', 'drop', 'delay', 'loss', 'rate'], true),
     local: 'the load and Prometheus run in a pod of the cluster: use the processes or compose backend',
     sidecars: 'the containers of a pod stop and start together: name the node, or use the processes backend',
-    parameters: 'the overlay says how the pods start: set it there',
+    parameters: true,
     ...each(
       ['versions', 'checkouts'],
       'the chart says which images the pods run: use the processes or compose backend',
@@ -56,6 +56,10 @@ export const kubernetes: Backend<KubernetesFlags> = {
       startTimeout: flags.startTimeout === undefined ? undefined : durationLiteral(flags.startTimeout),
     }),
   },
+  whyNoParameters: ({ kubernetes }) =>
+    kubernetes === undefined
+      ? 'the overlay says how the pods start: set it there'
+      : "pods get only the chart's values: use the name of one, which the manifest's `parameters` must not have",
   isAskedForBy: ({ kubernetes, start, compose, elsewhere }) =>
     kubernetes !== undefined && !(start ?? compose ?? elsewhere),
   manifest: (manifest, { overlay }, home) => withPods(manifest, overlay, home),

@@ -5,6 +5,7 @@ import type { RunEvent } from '../../context/events.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
+import type { Visit } from '../../run/index.ts';
 
 /** Paths below the runner's `/work`. */
 export const WORK = {
@@ -26,6 +27,13 @@ export const WORK = {
 
 /** A request to this path has a `Poll` and gets `News`. Any other path is a port of the runner, and the stream is a connection to it. */
 export const NEWS_PATH = '/news';
+/** A request to this path has the name of a visitor's method and its arguments. It gets a serialised `Return`. */
+export const CALL_PATH = '/call';
+
+/** How long to retry a broken connection. The run continues in the cluster meanwhile. */
+export const RECONNECT_MS_MAX = 600_000;
+
+export type Return = { readonly value: unknown } | { readonly error: string };
 
 export interface Order {
   /** The run's record up to the deployment. */
@@ -47,6 +55,8 @@ export interface Order {
   readonly intervalsMs?: readonly number[] | undefined;
   /** The link filter by architecture, compressed and in Base64. Present if the scenario has a network fault. */
   readonly filters?: Readonly<Record<string, string>> | undefined;
+  /** Takes the place of the run. */
+  readonly visit?: Omit<Visit, 'use'> | undefined;
   /** Whether a poll may have `cutShort`. */
   readonly mayEndEarly: boolean;
 }
@@ -59,6 +69,8 @@ export interface Poll {
   readonly bytes: Readonly<Record<string, number>>;
   /** Asks the runner to end the load early. */
   readonly cutShort?: RunRecord['cutShort'];
+  /** Ends a visit. */
+  readonly hasLeft?: boolean;
   /** The kubelets' page of metrics on the copy's containers, if there is a new one. */
   readonly containerSeries?: string | undefined;
 }
@@ -70,6 +82,8 @@ export interface News {
   readonly changes: Partial<RunRecord>;
   /** What was appended to each mirrored file, in Base64. */
   readonly appended: Readonly<Record<string, string>>;
+  /** Whether a visitor takes calls. */
+  readonly isServing: boolean;
   /** Whether the run directory is complete. */
   readonly isDone: boolean;
 }

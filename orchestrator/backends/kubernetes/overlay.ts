@@ -2,13 +2,15 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { SystemManifest } from '../../../api/system.ts';
+import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { type Rendered, renderChart } from '../../inputs/kubernetes/render.ts';
+import { chartWith, idleValues } from '../../inputs/kubernetes/values.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
 import { groupsOf } from '../../model/groups.ts';
 import { named } from '../../model/kubernetes.ts';
+import type { WithValues } from '../../model/parameters.ts';
 import { setOf } from './layout.ts';
 import { inChart, inPods, type WithChart } from './manifest.ts';
 
@@ -23,7 +25,11 @@ export interface Overlay extends Rendered {
  * Returns the manifest against which scenarios are checked. Throws USAGE.
  * @param word the value of `--overlay`
  */
-export async function withPods(manifest: SystemManifest, word: string | undefined, home: string): Promise<WithChart> {
+export async function withPods(
+  manifest: SystemManifest,
+  word: string | undefined,
+  home: string,
+): Promise<WithChart & WithValues> {
   if (home === PROJECT_ROOT) return inPods(manifest);
   const given = word === undefined ? undefined : folderOf(word, home, process.cwd());
   const own = join(home, FOLDER, 'systems', manifest.name);
@@ -34,7 +40,12 @@ export async function withPods(manifest: SystemManifest, word: string | undefine
   const hasSet = ({ name }: { name: string }) =>
     ['StatefulSet', 'Service'].every((kind) => named(chart.objects, kind, setOf(manifest, name)));
   const isSizedByScenario = manifest.kubernetes === undefined && groupsOf(manifest).every(hasSet);
-  return isSizedByScenario ? inPods(manifest) : inChart({ ...manifest, kubernetes }, chart);
+  if (isSizedByScenario) return inPods(manifest);
+  const withValues = async (values: ParameterValues) => ({
+    ...(await withPods({ ...manifest, kubernetes: chartWith(kubernetes, values) }, undefined, home)),
+    idleValues: await idleValues(kubernetes, values, home),
+  });
+  return { ...inChart({ ...manifest, kubernetes }, chart), withValues };
 }
 
 /** Throws USAGE. */

@@ -18,7 +18,7 @@ import { leadsExporters } from '../../model/exporters.ts';
 import { type KubernetesObject, type Named, named, templateOf } from '../../model/kubernetes.ts';
 import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
-import type { Source } from '../../run/index.ts';
+import type { Source, Visit } from '../../run/index.ts';
 import { requireRights } from './access.ts';
 import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
 import { adopt, type Copy } from './copy/objects.ts';
@@ -28,6 +28,7 @@ import { leadPods } from './exporters.ts';
 import { obtainFilters } from './filters.ts';
 import { Kubectl } from './kubectl.ts';
 import type { WithChart } from './manifest.ts';
+import { makeNeighbours } from './neighbours.ts';
 import { podCount, type RunSettings, runCopy } from './objects.ts';
 import { type Order, WORK } from './order.ts';
 import type { Overlay } from './overlay.ts';
@@ -62,6 +63,10 @@ export function kubernetesSource(loaded: LoadedScenario, destination: Destinatio
   return {
     tools: [],
     gather: ({ options, journal }) => new KubernetesRun(destination, overlay, options, journal).gather(),
+    ...('chart' in loaded.manifest &&
+      !isPrepared && {
+        visit: ({ options, journal }, visit) => new KubernetesRun(destination, overlay, options, journal).gather(visit),
+      }),
   };
 }
 
@@ -118,11 +123,12 @@ class KubernetesRun {
     for (const message of warnings) emit({ type: 'warning', message });
   }
 
-  async gather(): Promise<void> {
+  async gather(visit?: Visit): Promise<void> {
+    if (visit !== undefined) makeNeighbours(this.#objects, visit.neighbours);
     const journal = this.#journal;
     const { signal, emit, loaded } = this.#options;
     journal.update({ scenario: { ...journal.record.scenario, inPods: true } });
-    const claim = await this.#check();
+    const claim = await this.#check(visit);
     if (hasNetworkFaults(loaded.scenario)) this.#filters = await obtainFilters(this.#kubectl, this.#options);
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;
@@ -137,9 +143,9 @@ class KubernetesRun {
     try {
       signal.throwIfAborted();
       await claim.take();
-      await this.#conduct(await this.#deploy());
+      await this.#conduct(await this.#deploy(), visit);
     } finally {
-      const keepsResults = this.#holdsResults && !signal.aborted;
+      const keepsResults = this.#holdsResults && visit === undefined && !signal.aborted;
       const left = keepsResults ? this.#resultsAdvice(claim) : await this.#remove(claim);
       claim.endWatch({ isDismissed: keepsResults || left === undefined });
       if (left === undefined) this.#note(kubernetes);
@@ -158,7 +164,7 @@ class KubernetesRun {
   }
 
   /** Checks the cluster, the rights and the namespace. Creates nothing. */
-  async #check(): Promise<Claim> {
+  async #check(visit: Visit | undefined): Promise<Claim> {
     const { signal, emit } = this.#options;
     const kubectl = this.#kubectl;
     emit(progress('checking the cluster', true));
@@ -173,7 +179,7 @@ class KubernetesRun {
     const claim = new Claim(kubectl, { runId: this.#journal.record.id, mark: this.#mark, objects, isNew });
     await claim.requireFit(signal);
     const classes = await kubectl.list<Named<StorageClass>>(['storageclasses'], { signal }).catch(() => undefined);
-    warnings.push(...fitStorage(objects, classes), ...(await otherRuns(kubectl, signal)));
+    warnings.push(...fitStorage(objects, classes), ...(visit ? [] : await otherRuns(kubectl, signal)));
     for (const message of warnings) emit({ type: 'warning', message });
     return claim;
   }
@@ -222,7 +228,7 @@ class KubernetesRun {
     emit({ type: 'warning', message: risk });
   }
 
-  async #conduct({ variables }: RunnerInputs): Promise<void> {
+  async #conduct({ variables }: RunnerInputs, visit: Visit | undefined): Promise<void> {
     const options = this.#options;
     const { root, loaded, remoteWrite, signal, emit } = options;
     const kubectl = this.#kubectl;
@@ -234,6 +240,7 @@ class KubernetesRun {
       variables,
       mark: this.#mark,
       filters: this.#filters,
+      visit,
       mayEndEarly: options.cutShort !== undefined,
     };
     await sendOrder(
@@ -243,7 +250,7 @@ class KubernetesRun {
     );
     this.#holdsResults = true;
     const link = new RunnerLink(kubectl, journal, options);
-    const ending = await link.follow().finally(() => link.close());
+    const ending = await link.follow(visit).finally(() => link.close());
     this.#holdsResults = ending === undefined;
     if (ending !== undefined) throw new GamedayError('KUBERNETES', `the runner's pod ${ending}`);
     emit(progress('fetching series, histories and logs', true));

@@ -7,8 +7,9 @@ import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from 'node:http2';
 import { dirname, join } from 'node:path';
 import { pipeline } from 'node:stream';
-import { json } from 'node:stream/consumers';
+import { buffer, json } from 'node:stream/consumers';
 import { setTimeout as delay } from 'node:timers/promises';
+import { deserialize } from 'node:v8';
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
 import type { Journal } from '../../context/journal.ts';
 import type { RunOptions } from '../../context/options.ts';
@@ -16,18 +17,17 @@ import { isBelow } from '../../inputs/system_files.ts';
 import { GamedayError } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { type Entrance, openEntrance } from '../../programs/relay.ts';
+import type { Visit } from '../../run/index.ts';
 import type { Kubectl } from './kubectl.ts';
 import { followKubelets } from './kubelets.ts';
 import { endingText } from './obstacles.ts';
-import { NEWS_PATH, type News, type Poll, WORK } from './order.ts';
+import { CALL_PATH, NEWS_PATH, type News, type Poll, RECONNECT_MS_MAX, type Return, WORK } from './order.ts';
 import { programInRunner } from './runner_objects.ts';
 import { RUNNER } from './types.ts';
 
 const LINK_COMMAND = ['node', programInRunner('link_main'), `/work/${WORK.socket}`];
 const POLL_MS = 250;
 const ANSWER_MS = 60_000;
-/** How long to retry a broken connection. The run continues in the cluster meanwhile. */
-const RECONNECT_MS_MAX = 600_000;
 const RETRY_MS = 2000;
 
 export class RunnerLink {
@@ -39,6 +39,8 @@ export class RunnerLink {
   readonly #entrances = new Map<string, Entrance>();
   readonly #closed = new AbortController();
   #session: ClientHttp2Session | undefined;
+  #visiting: Promise<void> | undefined;
+  #hasLeft = false;
   /** The page that the runner does not have yet. */
   #containerSeries: string | undefined;
 
@@ -56,7 +58,7 @@ export class RunnerLink {
    * Resolves with undefined when the runner is done, or with how its pod ended early.
    * @throws KUBERNETES if the runner can no longer be reached
    */
-  async follow(): Promise<string | undefined> {
+  async follow(visit?: Visit): Promise<string | undefined> {
     const { signal, emit } = this.#options;
     let lostAt: number | undefined;
     const warn = (message: string) => emit({ type: 'warning', message });
@@ -64,7 +66,7 @@ export class RunnerLink {
       this.#containerSeries = page;
     };
     const isOfChart = this.#journal.record.deadMonitors !== undefined;
-    if (isOfChart) void followKubelets(this.#kubectl, take, warn, this.#closed.signal);
+    if (isOfChart && visit === undefined) void followKubelets(this.#kubectl, take, warn, this.#closed.signal);
     for (; ; await delay(lostAt === undefined ? POLL_MS : RETRY_MS, undefined, { signal })) {
       const news = await this.#poll().catch(() => void this.#disconnect());
       signal.throwIfAborted();
@@ -72,6 +74,7 @@ export class RunnerLink {
         lostAt = undefined;
         await this.#apply(news);
         if (news.isDone) return undefined;
+        if (news.isServing) this.#visiting ??= this.#visit(visit!);
         continue;
       }
       const ending = await this.#kubectl.get<Pod>('pod', RUNNER, { signal }).then(endingOf, () => undefined);
@@ -98,11 +101,24 @@ export class RunnerLink {
     this.#disconnect();
   }
 
+  async #visit({ use }: Visit): Promise<void> {
+    const call = async (...request: unknown[]) => {
+      const answer = await Promise.try(() => buffer(this.#open(CALL_PATH)!.end(JSON.stringify(request))))
+        .then((bytes) => deserialize(bytes) as Return)
+        .catch(() => ({ error: 'the connection to the runner was lost' }));
+      if ('error' in answer) throw new GamedayError('KUBERNETES', answer.error);
+      return answer.value;
+    };
+    await use(<Method>(name: string) => call.bind(undefined, name) as Method);
+    this.#hasLeft = true;
+  }
+
   async #poll(): Promise<News> {
     this.#session ??= this.#connect();
     const poll: Poll = {
       ...this.#seen,
       cutShort: this.#journal.record.cutShort,
+      hasLeft: this.#hasLeft,
       containerSeries: this.#containerSeries,
     };
     this.#containerSeries = undefined;

@@ -8,9 +8,9 @@ import { pagesOf, readCounters, serviceOf } from './counters.ts';
 
 export type ByService<T> = ReadonlyMap<string, T>;
 
-/** The returned function gives the usage since this call, or undefined if that of a running member is unknown. */
+/** The returned function gives the usage since this call, or undefined if that of a running member could not be read. */
 export async function watchUsage({ all }: Cluster): Promise<() => Promise<ByService<Usage> | undefined>> {
-  const members = all.filter(({ state }) => state === 'running');
+  const members = all.filter(({ state, member }) => state === 'running' && member.usage !== undefined);
   const read = () => Promise.all(members.map(({ member }) => member.usage?.()));
   const first = await read();
   return async () => {
@@ -26,7 +26,7 @@ export async function watchUsage({ all }: Cluster): Promise<() => Promise<ByServ
         receivedBytes: after.receivedBytes && receivedBytes + after.receivedBytes - (before.receivedBytes ?? 0),
       });
     }
-    return services;
+    return members.length === 0 ? undefined : services;
   };
 }
 

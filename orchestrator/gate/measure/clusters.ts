@@ -34,7 +34,8 @@ export class Clusters {
     const starts: Promise<Running>[] = [];
     for (const contender of this.#contenders) {
       // Images are built one side after the other, so that the head finds all that has not changed in the cache.
-      if (givenNodes(this.#plans.get(contender.side)!.loaded.manifest) !== undefined) await Promise.all(starts);
+      const { loaded, source } = this.#plans.get(contender.side)!;
+      if (givenNodes(loaded.manifest) !== undefined && source.visit === undefined) await Promise.all(starts);
       starts.push(
         this.#start(contender, comparesValues && contender.side === 'head' ? this.#plans.get('base') : undefined),
       );

@@ -160,7 +160,8 @@ export class Contender {
 
   #show(event: RunEvent): void {
     if (event.type === 'warning') this.#warn(event.message);
-    if (event.type === 'backend' && this.#folders.length === 1)
-      this.#context.say(event.label, `${this.side}: ${event.text}`);
+    if (event.type !== 'backend' || this.#folders.length > 1) return;
+    // Pods report their progress every second.
+    if (!(event.isPassing && this.#plan.source.visit)) this.#context.say(event.label, `${this.side}: ${event.text}`);
   }
 }

@@ -18,6 +18,7 @@ import { RUN_LABEL } from '../types.ts';
 import type { Api } from './api.ts';
 import { serviceDomain } from './domain.ts';
 import { openFront } from './front.ts';
+import { withGauges } from './gauges.ts';
 import { openNetwork } from './network.ts';
 import type { PodCopy } from './pod_copy.ts';
 import { PodMember } from './pod_member.ts';
@@ -73,7 +74,8 @@ async function connect(namespace: Namespace, order: Order, options: ClusterOptio
     },
   });
   isServing = true;
-  return withSeries({ ...cluster, front, network }, copy);
+  const whole = await withSeries({ ...cluster, front, network }, copy);
+  return order.visit === undefined ? whole : withGauges(whole, copy);
 }
 
 function podMembers({ api, roster }: Namespace, options: ClusterOptions, run: RunContext, isServing: () => boolean) {

@@ -84,7 +84,7 @@ export function podShell(api: Api, pod: string, container: string, directory: st
 }
 
 /** The script goes through stdin, because the cluster may log the arguments of `exec`. */
-async function runScript(api: Api, pod: string, container: string, script: string, signal: AbortSignal) {
+export async function runScript(api: Api, pod: string, container: string, script: string, signal: AbortSignal) {
   const execution = await api.exec(pod, container, ['sh'], signal);
   execution.stdin.end(`${script}\nexit\n`);
   const [code, ...output] = await Promise.all([execution.exitCode, text(execution.stdout), text(execution.stderr)]);

@@ -52,6 +52,8 @@ export class PodMember implements Member {
   readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
   /** The last that was seen of its present pod. That may be leaving, if no other has come yet. */
   pod: Named<Pod> | undefined;
+  /** Set only for a gate. */
+  usage: Member['usage'];
   readonly #options: PodMemberOptions;
   readonly #api: Api;
   readonly #listeners: EndListener[] = [];
@@ -306,11 +308,11 @@ function lossText({ status }: Pod): string {
   return `unexpectedly lost its pod${why ? `: ${why}` : ', for example because a spot machine was reclaimed'}`;
 }
 
-function mainName({ metadata, spec }: Pod): string {
+export function mainName({ metadata, spec }: Pod): string {
   return metadata?.annotations?.['kubectl.kubernetes.io/default-container'] ?? spec!.containers[0]!.name;
 }
 
-function mainOf(pod: Pod): ContainerStatus | undefined {
+export function mainOf(pod: Pod): ContainerStatus | undefined {
   return pod.status?.containerStatuses?.find(({ name }) => name === mainName(pod));
 }
 

@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { rootCertificates } from 'node:tls';
+import { pathToFileURL } from 'node:url';
 import { memoryLimitBytes } from '../../../../basics/memory_limit.ts';
 import { knownSecrets } from '../../../../basics/secrets/mask.ts';
 import { until } from '../../../../basics/until.ts';
@@ -17,7 +18,7 @@ import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
 import { withWorkloadCheckers } from '../../../inputs/scenario/workload.ts';
 import { errorRecord } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
-import { runLive, runRegistry } from '../../../run/index.ts';
+import { runLive, runRegistry, type Visitor } from '../../../run/index.ts';
 import { inChart, inPods } from '../manifest.ts';
 import { type Order, WORK } from '../order.ts';
 import { serveCopy } from '../seal/in_runner.ts';
@@ -79,10 +80,13 @@ async function runOrder(order: Order): Promise<void> {
       signal: new AbortController().signal,
       cutShort: order.mayEndEarly ? early.signal : undefined,
     };
-    await runLive(
-      { options, journal, registry: runRegistry(journal.directory), tools },
-      podDriver({ api, roster }, order),
-    );
+    const run = { options, journal, registry: runRegistry(journal.directory), tools };
+    const driver = podDriver({ api, roster }, order);
+    if (order.visit === undefined) await runLive(run, driver);
+    else {
+      const visitor: Visitor<unknown> = (await import(pathToFileURL(sent(order.visit.module)).href)).default;
+      await visitor(run, driver, order.visit.argument, (methods) => link.serve(methods));
+    }
   } catch (error) {
     journal.update({ error: errorRecord(error) });
   }
