@@ -6,6 +6,8 @@ import { GamedayError } from './error.ts';
 /** A manifest as a backend completes it. On Kubernetes, each parameter that it does not declare is a value of its chart. */
 export type WithValues = SystemManifest & {
   withValues?(values: ParameterValues): Promise<WithValues>;
+  /** Returns `files` with the rules and dashboards that the chart has with these values. */
+  filesWith?(values: ParameterValues): Promise<SystemManifest['files']>;
   /** The names of those of its values that change nothing. */
   readonly idleValues?: readonly string[];
 };
@@ -14,8 +16,14 @@ type Declaring = Pick<WithValues, 'name' | 'parameters' | 'withValues'>;
 
 /** Returns the manifest as it is with these parameters. */
 export async function withValues(manifest: WithValues, parameters: ParameterValues): Promise<WithValues> {
+  const values = chartValues(manifest, parameters);
+  return (values && (await manifest.withValues?.(values))) ?? manifest;
+}
+
+/** Returns the parameters that the manifest does not declare, if there are any. */
+export function chartValues(manifest: Declaring, parameters: ParameterValues = {}): ParameterValues | undefined {
   const values = Object.entries(parameters).filter(([name]) => manifest.parameters?.[name] === undefined);
-  return (values.length > 0 && (await manifest.withValues?.(Object.fromEntries(values)))) || manifest;
+  return values.length === 0 ? undefined : Object.fromEntries(values);
 }
 
 /**

@@ -29,6 +29,7 @@ export { Viewer, type ViewerHost } from './observe/viewer.ts';
 export { openRun, runRegistry } from './open_run.ts';
 export { backfill, writeRules } from './prometheus/backfill.ts';
 export { changesOfFiles } from './prometheus/changes.ts';
+export { targetsOfPods } from './prometheus/chart_targets.ts';
 export { commandRules, type Firing, firingRules } from './prometheus/command_rules.ts';
 export { judgeByCurrentRules } from './prometheus/current_rules.ts';
 export { currentState, livePrometheus } from './prometheus/current_state.ts';

@@ -2,7 +2,7 @@
 
 import { existsSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
+import type { ParameterValues } from '../../../api/system.ts';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { type Rendered, renderChart } from '../../inputs/kubernetes/render.ts';
 import { chartWith, idleValues } from '../../inputs/kubernetes/values.ts';
@@ -26,7 +26,7 @@ export interface Overlay extends Rendered {
  * @param word the value of `--overlay`
  */
 export async function withPods(
-  manifest: SystemManifest,
+  manifest: WithValues,
   word: string | undefined,
   home: string,
 ): Promise<WithChart & WithValues> {
@@ -43,6 +43,7 @@ export async function withPods(
   if (isSizedByScenario) return inPods(manifest);
   const withValues = async (values: ParameterValues) => ({
     ...(await withPods({ ...manifest, kubernetes: chartWith(kubernetes, values) }, undefined, home)),
+    files: (await manifest.filesWith?.(values)) ?? manifest.files,
     idleValues: await idleValues(kubernetes, values, home),
   });
   return { ...inChart({ ...manifest, kubernetes }, chart), withValues };

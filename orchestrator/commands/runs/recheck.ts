@@ -8,6 +8,7 @@ import { homeHere } from '../../inputs/system_files.ts';
 import { recheckRecoveries } from '../../load/recoveries.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { ExitCode } from '../../model/exit_code.ts';
+import { chartValues, type WithValues } from '../../model/parameters.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
 import { reportRun, stepsOf, unwrittenResult, writtenResult } from '../../report/index.ts';
 import { judgeByCurrentRules } from '../../run/index.ts';
@@ -106,6 +107,11 @@ async function byCurrentRules(context: Context, input: StageInput) {
   const { systems } = isOfChart
     ? await contextOf(context, { system: join(home, basename(record.manifestFile!)) })
     : context;
-  const files = (!isOfChart && record.files) || (await systems.manifest(record.system)).files;
+  const currentFiles = async () => {
+    const manifest: WithValues = await systems.manifest(record.system);
+    const values = chartValues(manifest, record.scenario.parameters);
+    return (values && (await manifest.filesWith?.(values))) ?? manifest.files;
+  };
+  const files = (!isOfChart && record.files) || (await currentFiles());
   return { ...record, ...(await judgeByCurrentRules({ ...input, record: { ...record, home } }, files)) };
 }

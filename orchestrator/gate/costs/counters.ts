@@ -13,7 +13,7 @@ import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
 import type { ScrapedContainers, TargetGroup } from '../../members/scraping.ts';
 import type { Cluster } from '../../members/types.ts';
 import { RUNTIME_METRIC } from '../../model/comparison.ts';
-import { memberTarget } from '../../run/index.ts';
+import { memberTarget, targetsOfPods } from '../../run/index.ts';
 
 const ANSWER_MS = 5000;
 const SAMPLE = /^([a-zA-Z_:][\w:]*)[ \t]*(\{.*\})?[ \t]+(\S+)/gm;
@@ -26,8 +26,17 @@ export interface Page {
 }
 
 /** Lists the pages that a run would scrape. */
-export function pagesOf({ all, nodes, scrapeTargets, scrapedContainers }: Cluster, manifest: SystemManifest): Page[] {
+export function pagesOf(cluster: Cluster, manifest: SystemManifest): Page[] {
+  const { all, nodes, scrapeTargets, scrapedContainers, scrapedPods } = cluster;
   if (scrapedContainers !== undefined) return pagesOfTeam(scrapedContainers);
+  if (scrapedPods !== undefined)
+    return targetsOfPods(cluster, manifest, scrapedPods)
+      .now()
+      .filter(({ position, isMain, job }) => isMain && position !== undefined && (job ?? manifest.metrics))
+      .map(({ labels, position }) => ({
+        service: serviceOf(all[position!]!),
+        url: urlOf({ targets: [labels.__address__!], labels }),
+      }));
   if (manifest.metrics === undefined) return [];
   return all.flatMap((node) => {
     const own = scrapeTargets?.find(({ labels }) => labels.node === String(node.index));
@@ -80,7 +89,7 @@ function authorizationOf(job: Fields, read: (file: string) => string | undefined
 
 /** Returns the counters, and the counts of histograms and summaries, by series. Rejects if the page cannot be read. */
 export async function readCounters({ url, headers }: Page, signal: AbortSignal): Promise<Map<string, number>> {
-  // The server is the gate's own copy on loopback, for which no certificate is made out.
+  // The server is the gate's own copy, for which no certificate is made out.
   const options = { headers, agent: false, rejectUnauthorized: false, signal: withTimeLimit(signal, ANSWER_MS) };
   const request = (url.startsWith('https:') ? https : http).get(url, options);
   const [response] = (await once(request, 'response')) as [http.IncomingMessage];

@@ -1,15 +1,18 @@
 /** The rules and dashboards that a chart deploys, as files. The rest of Gameday reads them like those that a manifest lists. */
 
+import { hash } from 'node:crypto';
 import { dirname, join, relative } from 'node:path';
-import type { SystemManifest } from '../../../api/system.ts';
+import type { ParameterValues, SystemManifest } from '../../../api/system.ts';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
 import type { ObtainOptions } from '../../../tools/obtain.ts';
 import { CHART_FOLDER, type DataDirectory, makeFolder } from '../../files/data_directory.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import type { KubernetesObject } from '../../model/kubernetes.ts';
+import type { WithValues } from '../../model/parameters.ts';
 import { isRuleText } from '../rules/documents.ts';
 import { rulesYaml } from '../rules/file.ts';
 import { obtainRenderers, type Rendered, renderChart, sourceOf } from './render.ts';
+import { chartWith } from './values.ts';
 
 export interface MonitoringFile {
   readonly kind: 'rules' | 'dashboards';
@@ -70,7 +73,8 @@ export async function withChartFiles(
   home: string,
   data: DataDirectory,
   obtaining: ObtainOptions,
-): Promise<SystemManifest> {
+  folder = CHART_FOLDER,
+): Promise<WithValues> {
   const { signal } = obtaining;
   const files = { ...manifest.files };
   try {
@@ -78,7 +82,7 @@ export async function withChartFiles(
     const found = monitoringFiles(await renderChart(manifest.kubernetes!, home, signal));
     if (found.length > 0) data.make();
     for (const { kind, name, text } of found) {
-      const file = join(data.own, CHART_FOLDER, name);
+      const file = join(data.own, folder, name);
       makeFolder(dirname(file));
       if (textOrEmpty(file) !== text) replaceFile(file, text);
       files[kind] = [...new Set([...(files[kind] ?? []), relative(home, file)])];
@@ -90,5 +94,11 @@ export async function withChartFiles(
     };
     Object.defineProperties(files, { rules: { get }, dashboards: { get } });
   }
-  return { ...manifest, files };
+  const filesWith = async (values: ParameterValues) => {
+    const changed = { ...manifest, kubernetes: chartWith(manifest.kubernetes!, values) };
+    // Runs with other values may be in progress.
+    const own = join(CHART_FOLDER, `values-${hash('sha256', JSON.stringify(values)).slice(0, 8)}`);
+    return (await withChartFiles(changed, home, data, { signal }, own)).files;
+  };
+  return { ...manifest, files, filesWith };
 }
