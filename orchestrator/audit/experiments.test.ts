@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
-import { ANYWHERE } from '../model/capabilities.ts';
+import { ANYWHERE, type Place } from '../model/capabilities.ts';
 import type { Dependencies } from '../model/dependencies.ts';
 import { type Choice, deriveRows } from './experiments.ts';
 import { rowName } from './row_kinds.ts';
@@ -15,7 +15,7 @@ const FOUND: Dependencies = {
 };
 const WITHOUT_ROLLOUTS = { ...ANYWHERE, abilities: { ...ANYWHERE.abilities, rollouts: 'it has no pods' } };
 
-function derived(choice: Partial<Choice>, place = ANYWHERE) {
+function derived(choice: Partial<Choice>, place: Place = ANYWHERE) {
   const manifest = { name: 'shop', faults: ['kill', 'pause', 'restart'], ports: [], dependencies: () => FOUND };
   const base = { manifest, scenario: { nodes: 2, load: {} } } as unknown as LoadedScenario;
   return deriveRows({ base, place, deployment: { from: 'main' } }, { isOfDependencies: false, ...choice });
@@ -34,6 +34,12 @@ test('mentions these rows without Kubernetes only if they are asked for', () => 
   expect(derived({ only: ['load', 'rollout'] }, WITHOUT_ROLLOUTS).leftOut).toEqual([
     { name: 'api-rollout', reason: 'it has no pods' },
   ]);
+});
+
+test('names the permission that a row lacks, and plans the others', () => {
+  const { rows, leftOut } = derived({}, { ...ANYWHERE, withheld: [{ faults: ['evict'], reason: 'you may not' }] });
+  expect(leftOut).toContainEqual({ name: 'api-evict', reason: 'you may not' });
+  expect(rows.map(rowName)).toContain('api-rollout');
 });
 
 test('keeps a dependency down for longer than the liveness probes wait, unless the user says how long', () => {

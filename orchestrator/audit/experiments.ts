@@ -105,10 +105,9 @@ function planRow(
   const strike = ROWS[fault].fault?.(targetOf(row, project, found));
   const senseless = whySenseless(row, found);
   if (senseless !== undefined && !only?.includes(name)) return undefined;
-  const unsupported = whyUnsupported(row, strike, project);
-  if (unsupported !== undefined && ROWS[fault].isSupervised && !only?.some((word) => word === name || word === fault))
-    return undefined;
-  const reason = senseless ?? unsupported ?? whyImpossible(service, fault, project);
+  const isForeign = ROWS[fault].isSupervised && project.place.abilities.rollouts !== true;
+  if (isForeign && !only?.some((word) => word === name || word === fault)) return undefined;
+  const reason = senseless ?? whyUnsupported(row, strike, project) ?? whyImpossible(service, fault, project);
   if (reason !== undefined) return { name, reason };
   const livenessMs = fault === 'kill' && !found.isStandIn(service) ? (found.livenessMs?.(service) ?? 0) : 0;
   if (faultFor === undefined && livenessMs > FAULT_LENGTHS_MS[0]) return { ...row, strike, faultMs: livenessMs };

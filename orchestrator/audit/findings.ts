@@ -25,11 +25,13 @@ const HARMS = [
   'blocked-drain',
   'leak',
   'failure',
+  'dead-monitor',
   'dead-alert',
   'unjudged',
   'exit',
   'not-as-before',
   'lost-requests',
+  'near-limit',
   'no-timeout',
   'retry-storm',
   'collapse',
@@ -40,6 +42,7 @@ const HARMS = [
   'remark',
 ] as const;
 type Harm = (typeof HARMS)[number];
+export const OF_EVERY_ROW: readonly Harm[] = ['dead-monitor', 'dead-alert'];
 const RESULTS = ['fail', 'inconclusive', 'warning'] as const;
 
 /** Requests that wait this share of a fault have waited for its end, and not for a timeout. */
@@ -89,8 +92,9 @@ export function findingsOf(results: readonly Judged[], acceptances: Acceptances)
       return { ...sighting, id, row, accepted: isFinal ? undefined : acceptances.get(entryFor(id, acceptances) ?? '') };
     }),
   );
-  // Every row sees an alert that cannot fire.
-  const all = seen.filter((each) => each.harm !== 'dead-alert' || each === seen.find(({ id }) => id === each.id));
+  const all = seen.filter(
+    (each) => !OF_EVERY_ROW.includes(each.harm) || each === seen.find(({ id }) => id === each.id),
+  );
   const groups = Map.groupBy(all, ({ key, accepted }) => `${key} ${accepted !== undefined}`);
   const findings = [...groups.values()].map((same): AuditFinding => {
     const { id, harm, result, text, cause, row, accepted } = same[0]!;
@@ -118,6 +122,7 @@ function sightingsOf(row: AuditRow, record: RunRecord | undefined): Sighting[] {
   const isOwnRemark = ({ isRemark, kind, text }: Finding) =>
     hasOwnRemarks &&
     isRemark &&
+    kind !== 'limit' &&
     !(row.isBesideOthers && kind === 'incident') &&
     !untrusted.some(({ cause }) => text.includes(cause));
   const remarks = [
@@ -132,6 +137,11 @@ function sightingsOf(row: AuditRow, record: RunRecord | undefined): Sighting[] {
     ...(isSound(record) ? lastingChanges(row, record) : []),
     ...remarks.map((text) => warning('remark', withoutFigures(text), `When ${rowTitle(row, 'was')}: ${text}`)),
     ...weaknesses(row, record),
+    ...record.verdict.findings.flatMap(({ kind, subject, text }) =>
+      kind === 'limit' && row.fault !== 'capacity'
+        ? warning('near-limit', subject!, `When ${rowTitle(row, 'was')}, ${text}.`)
+        : [],
+    ),
     ...(row.fault === 'load' ? dashboardLines(record.dashboards).flatMap(deadPanel) : []),
   ];
 }
@@ -163,7 +173,7 @@ function deadAlert({ criterion, result }: Reason): Sighting {
 function deadMonitor({ kind, name, cause }: DeadMonitor): Sighting {
   const text = `The ${kind} ${name} scrapes nothing, so in your cluster no alert on its series can fire.`;
   return {
-    harm: 'dead-alert',
+    harm: 'dead-monitor',
     id: `${name}/dead-monitor`,
     result: 'inconclusive',
     key: `${kind} ${name}`,

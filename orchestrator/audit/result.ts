@@ -25,7 +25,7 @@ import {
 import { countsText, gravest, hrefOfRun, overviewOf } from '../report/index.ts';
 import { ACCEPTED_FILE, type Acceptances, entryFor } from './accepted.ts';
 import type { AuditOutcome, RowResult } from './audit.ts';
-import { type AuditFinding, findingsOf } from './findings.ts';
+import { type AuditFinding, findingsOf, OF_EVERY_ROW } from './findings.ts';
 import { ROWS, rowName, rowTitle } from './row_kinds.ts';
 import type { AuditRow } from './rows.ts';
 
@@ -155,7 +155,7 @@ function findingsSection({ findings, acceptances, results }: AuditReport): Secti
   const used = findings.flatMap(({ ids }) => ids.map((id) => entryFor(id, acceptances)));
   const ran = results.flatMap(({ row }) => (row.result === 'pass' ? rowName(row) : []));
   const stale = [...acceptances.keys()].filter((id) => !used.includes(id) && ran.includes(id.split('/')[0]!));
-  const first = findings.find(({ fails, harm, accepted }) => fails || (harm === 'dead-alert' && !accepted));
+  const first = findings.find(({ fails, harm, accepted }) => fails || (OF_EVERY_ROW.includes(harm) && !accepted));
   const notes = present([
     first && `To accept a finding, add a line for each of its ids to ${ACCEPTED_FILE}: \`${first.id}: your reason\``,
     stale.length > 0 && `No longer found, so you can remove from ${ACCEPTED_FILE}: ${listText(stale)}`,
@@ -180,7 +180,9 @@ function leftOutSection({ leftOut }: AuditReport): Section | false {
 function cells(result: RowResult, findings: readonly AuditFinding[]): Cell[] {
   const { row, run } = result;
   const href = row.run && hrefOfRun(row.run);
-  const own = findingsOf([result], new Map()).find((finding) => finding.cause);
+  const own = findingsOf([result], new Map()).find(
+    ({ cause, harm }) => cause && (harm !== 'dead-monitor' || row.fault === 'load'),
+  );
   const cause = own?.cause ?? run?.record.verdict?.capacity?.limit.text;
   const emphasised = (text = '–'): Cell => (text === 'no' ? { text, look: 'strong' } : text);
   const [clients, back, paged] = figures(result);

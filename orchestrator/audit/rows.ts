@@ -125,9 +125,10 @@ function bestClue({ clues: [clue] = [] }: RunRecord, said: readonly string[]): s
  * Returns whether a longer load may pass, while the system still had time to recover: the row failed only by alerts that would fire
  * if its last seconds lasted, or those seconds leave a threshold or a restart open. A worker may reconnect later than the clients.
  */
-export function hasFailedEarly({ verdict, scenario, faults, load }: RunRecord): boolean {
+export function hasFailedEarly(record: RunRecord): boolean {
+  const { verdict, scenario, faults, load } = record;
   if (verdict === undefined || faults[0]?.healedAt === undefined) return false;
-  const reasons = reasonsOf(verdict).filter(({ result }) => result === verdict.result);
+  const reasons = ownReasons(record);
   const isEarly = ({ kind, result, criterion, excuse }: Reason) =>
     result === 'fail'
       ? criterion?.ifLasted !== undefined
@@ -136,7 +137,7 @@ export function hasFailedEarly({ verdict, scenario, faults, load }: RunRecord): 
   return load!.to! < faults[0]!.healedAt! + scenario.objectives.recovery!.value * 1000;
 }
 
-/** Returns why the run did not pass, but for alerts that cannot fire. Those are the same in every row. */
+/** Returns why the run did not pass, but for alerts that cannot fire and monitors that scrape nothing. Those are the same in every row. */
 export function ownReasons({ verdict }: RunRecord): Reason[] {
   const own = reasonsOf(verdict!).filter(
     ({ kind, criterion }) => kind !== 'monitor' && criterion?.deadEnd === undefined,

@@ -18,6 +18,7 @@ async function injected(way: Supervised['way'], progressAt: (second: number) => 
     },
   };
   const replacement = {
+    service: 'api',
     flaws: {},
     isOnlyReplica: false,
     advance: async () => ({ ...IDLE, ...progressAt(now / 1000 - 100) }),

@@ -27,12 +27,12 @@ export function supervised(
     isGradual: true,
     available: () => (workloads !== undefined && options !== undefined) || 'no supervisor replaces these members',
     async inject(strike) {
-      const [service, ...others] = new Set(strike.nodes.map(({ member, group }) => member.container?.service ?? group));
-      if (others.length > 0) throw new Error('it takes one workload at a time: name that as the target');
+      const services = new Set(strike.nodes.map(({ member, group }) => member.container?.service ?? group));
+      if (services.size > 1) throw new Error('it takes one workload at a time: name that as the target');
       const positions = strike.nodes.map(({ index }) => index);
-      const replacement = workloads!.replace(way, service!, positions);
+      const replacement = workloads!.replace(way, positions);
       if (typeof replacement === 'string') strike.note({ noEffect: replacement });
-      else await follow(strike, replacement, { way, service: service! }, options!);
+      else await follow(strike, replacement, way, options!);
       return async () => {};
     },
   };
@@ -41,11 +41,11 @@ export function supervised(
 async function follow(
   strike: Strike,
   replacement: Replacement,
-  { way, service }: Pick<Supervised, 'way' | 'service'>,
+  way: Supervised['way'],
   { clock, schedule }: Options,
 ): Promise<void> {
   using _ = replacement;
-  const { flaws, isOnlyReplica } = replacement;
+  const { service, flaws, isOnlyReplica } = replacement;
   const isDependency = strike.nodes.every((node) => node.service !== undefined);
   const phases: Phase[] = [{ kind: 'before', from: clock.now() - BEFORE_MS }];
   const supervised: Supervised = { way, service, flaws, ...(isDependency && { isDependency }) };

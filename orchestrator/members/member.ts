@@ -27,8 +27,8 @@ export interface Member extends Capabilities {
   readonly label?: string;
   /** Its group in the manifest, or else the name of its service or sidecar. */
   readonly group: string;
-  /** Its service and replica in the user's project, if it is a container of Compose. */
-  readonly container?: ContainerName;
+  /** Its service and replica in the user's project, if it is a container of Compose or a pod of a chart. */
+  readonly container?: ContainerName | undefined;
   /** Absent if the manifest has no group for it. */
   readonly address?: Address | undefined;
   readonly state: NodeState;

@@ -7,11 +7,11 @@ export interface Workloads {
    * Prepares to replace replicas of one service. A rollout takes all of them, and an eviction those at the positions.
    * @returns why the service cannot be replaced in this way, if it cannot
    */
-  replace(way: Supervised['way'], service: string, positions: readonly number[]): Replacement | string;
+  replace(way: Supervised['way'], positions: readonly number[]): Replacement | string;
 }
 
 /** Until it is disposed of, the replicas may lose their pods. */
-export interface Replacement extends Pick<Supervised, 'flaws'>, Disposable {
+export interface Replacement extends Pick<Supervised, 'service' | 'flaws'>, Disposable {
   /** Whether it has one replica, which has to stop before the next can start. */
   readonly isOnlyReplica: boolean;
   /** Takes the next step if one is due, and says how far it has got. Call it often. */

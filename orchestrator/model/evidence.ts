@@ -15,6 +15,7 @@ export type EvidenceKind = keyof typeof EVIDENCE_TITLES;
 export const EVIDENCE_KINDS: Readonly<Partial<Record<FindingKind, EvidenceKind>>> = {
   load: 'load',
   incident: 'load',
+  limit: 'load',
   fault: 'faults',
   exit: 'faults',
   breakdown: 'faults',

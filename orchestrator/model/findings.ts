@@ -14,6 +14,7 @@ export type FindingKind =
   | 'history'
   | 'run'
   | 'load'
+  | 'limit'
   | 'fault'
   | 'coverage'
   | 'monitor'

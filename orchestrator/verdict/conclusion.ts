@@ -46,6 +46,7 @@ const PRODUCERS: readonly Producer[] = [
   ['coverage', metricRemarks],
   ['objective', limitFindings],
   ['objective', capacityFindings],
+  ['limit', ({ nearLimits = [] }) => nearLimits],
   ['change', changeFindings],
   ['history', ({ history = [] }) => history],
 ];

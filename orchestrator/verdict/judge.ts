@@ -28,6 +28,7 @@ import { readK6Output } from './k6_output.ts';
 import { Lengthened } from './lengthen/lengthened.ts';
 import { checkMetrics } from './metrics/check.ts';
 import { readSilentAlerts } from './metrics/readings.ts';
+import { findNearLimits } from './pod_limits.ts';
 import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import {
   type JudgeContext,
@@ -72,7 +73,8 @@ export async function judge(options: JudgeOptions): Promise<Verdict> {
     const { untrusted, isCounter } = metrics;
     const blind = await findBlind(results, { reader, record, teamRules, idle, metrics, ifFaultsLasted });
     const facts = { rules, alerts: await alertFacts(rules), machine: judged.machine, history: options.history };
-    const concluded = concludeRun({ record, results, load, blind, differences, untrusted, capacity, ...facts });
+    const found = { blind, differences, untrusted, capacity, nearLimits: await findNearLimits(api, record) };
+    const concluded = concludeRun({ record, results, load, ...found, ...facts });
     const verdict = { ...concluded, ifFaultsLasted, capacity, untrusted: untrusted.length > 0 ? untrusted : undefined };
     return { ...verdict, readings: await readSilentAlerts(verdict, { ...reader.options, record, isCounter }) };
   });

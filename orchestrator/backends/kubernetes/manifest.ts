@@ -2,16 +2,18 @@
 
 import type { NodeGroup, SystemManifest } from '../../../api/system.ts';
 import { listText } from '../../../basics/list_text.ts';
+import { chartDependencies } from '../../inputs/kubernetes/dependencies.ts';
 import { entryOf } from '../../inputs/kubernetes/entry.ts';
 import { jobsOfChart } from '../../inputs/kubernetes/monitors/plan.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
 import { type Workload, workloadsOf } from '../../inputs/kubernetes/workloads.ts';
-import type { Containers, WithContainers } from '../../model/containers.ts';
+import { type Containers, serviceTarget, type WithContainers } from '../../model/containers.ts';
+import type { WithDependencies } from '../../model/dependencies.ts';
 import { GamedayError } from '../../model/error.ts';
 import { groupsOf, NODE_GROUP } from '../../model/groups.ts';
 
 /** A manifest whose pods are those of a team's chart, as many as the chart says. */
-export type WithChart = WithContainers & { readonly chart?: Rendered };
+export type WithChart = WithContainers & WithDependencies & { readonly chart?: Rendered };
 
 /** A pod may have to wait for its image, its volume and its probes. */
 const READY_SECONDS = 120;
@@ -35,11 +37,19 @@ export function inChart(written: SystemManifest, chart: Rendered): WithChart {
     const count = podsIn(ofGroup.get(name)!);
     return [name, { ...group, sidecars: undefined, nodes: { default: count, min: count, max: count } }];
   };
-  const nodes = podsIn(all.flatMap(({ name, takesLoad }) => (takesLoad ? ofGroup.get(name)! : [])));
+  const tested = all.flatMap(({ name, takesLoad }) => (takesLoad ? ofGroup.get(name)! : []));
   return {
     ...manifest,
     ...(manifest.groups && { groups: Object.fromEntries(groupsOf(manifest).map(sized)) }),
-    containers: containersOf([...new Set([...[...ofGroup.values()].flat(), ...workloads])], nodes),
+    containers: containersOf([...new Set([...[...ofGroup.values()].flat(), ...workloads])], podsIn(tested)),
+    dependencies: (completed) => ({
+      ...chartDependencies(
+        chart.objects,
+        workloads,
+        tested.map(({ name }) => name),
+      ),
+      targetOf: (name) => serviceTarget(name, completed),
+    }),
     chart,
     // Monitors say where the metrics are.
     ...(jobsOfChart(chart, manifest.kubernetes!).length > 0 && { metrics: manifest.metrics ?? { path: '/metrics' } }),

@@ -45,11 +45,17 @@ export function dependenciesOf({ project, started, entry, nodes }: Layout): Omit
   };
 }
 
+/** @param words the names of a service and of its program */
+export function whyToolByName(words: readonly string[]): string | undefined {
+  if (words.some((word) => EXPORTER.test(word))) return 'it only monitors';
+  return words.some((word) => ADMIN_PAGE.test(word)) ? 'it is an admin UI' : undefined;
+}
+
 function whyTool(project: ComposeProject, name: string): string | undefined {
   const { services } = project;
   const words = [name, programOf(services[name]!)];
-  if (words.some((word) => EXPORTER.test(word)) || isCollector(services[name]!, project)) return 'it only monitors';
-  if (words.some((word) => ADMIN_PAGE.test(word))) return 'it is an admin UI';
+  const why = isCollector(services[name]!, project) ? 'it only monitors' : whyToolByName(words);
+  if (why !== undefined) return why;
   const isAwaited = ({ depends_on: needed }: Service) =>
     (needed?.[name] as { readonly condition?: string } | undefined)?.condition === 'service_completed_successfully';
   const isJob = words.some((word) => JOB.test(word)) && mainPort(services[name]!) === undefined;

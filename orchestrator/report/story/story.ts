@@ -105,7 +105,8 @@ function clientsRow(scene: Scene, headline: string, input: ReportInput): Optiona
   const seen = clientsOf(scene, input);
   const clause = scene.fault && faultClause(scene.fault, input.record);
   // The name of a member keeps its case.
-  const start = clause === undefined || headline.includes(' after ') ? '' : `${withCapital(clause)}. `;
+  const isNamed = headline.includes(' after ') || scene.fault?.rollout?.supervised !== undefined;
+  const start = clause === undefined || isNamed ? '' : `${withCapital(clause)}. `;
   return row('Clients', seen && start + seen);
 }
 

@@ -44,6 +44,7 @@ export interface EvidenceInput {
   readonly differences?: Found | undefined;
   readonly untrusted?: readonly UntrustedMetric[];
   readonly capacity?: Capacity | undefined;
+  readonly nearLimits?: readonly RawFinding[];
   /** Of `recheck`: where the stored history contradicts the recorded results of the checkers. */
   readonly history?: readonly RawFinding[];
 }

@@ -25,6 +25,7 @@ import { PodMember } from './pod_member.ts';
 import type { PodRoster } from './pod_roster.ts';
 import { withSeries } from './series/cluster_series.ts';
 import { Watched } from './watched.ts';
+import { workloadsIn } from './workloads.ts';
 
 const LOGS_AT_ONCE = 8;
 
@@ -56,7 +57,7 @@ async function connect(namespace: Namespace, order: Order, options: ClusterOptio
   let isServing = false;
   const ended = new AbortController();
   const events = await Watched.open<Event>(api, 'events', ended.signal);
-  const members = podMembers(namespace, options, run, () => isServing);
+  const members = podMembers({ ...namespace, events }, options, run, () => isServing);
   roster.follow(members);
   const copy: PodCopy = { api, pods: roster.pods, events, members, order, run, signal: ended.signal };
   const front = await openFront(copy);
@@ -74,16 +75,22 @@ async function connect(namespace: Namespace, order: Order, options: ClusterOptio
     },
   });
   isServing = true;
-  const whole = await withSeries({ ...cluster, front, network }, copy);
+  const whole = await withSeries({ ...cluster, front, network, workloads: workloadsIn(copy) }, copy);
   return order.visit === undefined ? whole : withGauges(whole, copy);
 }
 
-function podMembers({ api, roster }: Namespace, options: ClusterOptions, run: RunContext, isServing: () => boolean) {
+function podMembers(
+  { api, roster, events }: Namespace & Pick<PodCopy, 'events'>,
+  options: ClusterOptions,
+  run: RunContext,
+  isServing: () => boolean,
+) {
   const manifest: WithChart = options.manifest;
   const workloads = workloadsOf(manifest.chart?.objects ?? [], manifest.kubernetes?.operated);
   const operated = workloads.flatMap(({ name, template }) => (template === undefined ? name : []));
   const common = {
     api,
+    events,
     isServing,
     isOfChart: manifest.chart !== undefined,
     hasStopTimeout: manifest.stopWithinSeconds !== undefined,
@@ -97,7 +104,12 @@ function podMembers({ api, roster }: Namespace, options: ClusterOptions, run: Ru
       run.options.emit({ type: 'nodeEnded', name, how });
     };
     const address = place && { place, url: urlOfPlace(manifest, place) };
-    const logFile = join(options.logDirectory, `${fileNameOf({ name }).replace(':', '_')}.log`);
+    // A report takes the name of a member from that of its log.
+    const ofChart = `container-${slot.workload}${slot.replica === 0 ? '' : `-replica-${slot.replica + 1}`}`;
+    const logFile = join(
+      options.logDirectory,
+      `${common.isOfChart ? ofChart : fileNameOf({ name }).replace(':', '_')}.log`,
+    );
     return new PodMember({ ...slot, ...common, position, address, logFile, onLost });
   });
 }

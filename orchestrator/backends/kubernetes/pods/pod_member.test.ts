@@ -71,7 +71,11 @@ function watched(...first: Fixture[]) {
   const roster = new PodRoster(api, all as never);
   let isServing = false;
   const members = roster.slotsFor([], []).map((slot) => {
-    const hooks = { onLost: (how: string) => reports.push(how), onReleased: () => roster.update() };
+    const hooks = {
+      events: { all: [] },
+      onLost: (how: string) => reports.push(how),
+      onReleased: () => roster.update(),
+    };
     const member = new PodMember({ ...slot, ...hooks, api, logFile: 'none', isServing: () => isServing } as never);
     member.ends.listen(({ code }, details) => reports.push({ code, ...details }));
     return member;

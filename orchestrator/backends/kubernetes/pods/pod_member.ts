@@ -1,6 +1,6 @@
 /** A member that runs as a pod. Its program is the pod's main container, and the others are its sidecars. */
 
-import type { ContainerStatus, Pod } from 'kubernetes-types/core/v1.d.ts';
+import type { ContainerStatus, Event, Pod } from 'kubernetes-types/core/v1.d.ts';
 import { until } from '../../../../basics/until.ts';
 import type { Address, EndListener, Ends, Member, NodeState, Shell, Supervisor } from '../../../members/member.ts';
 import type { NodeClient } from '../../../members/node_client.ts';
@@ -12,11 +12,14 @@ import { endingText } from '../obstacles.ts';
 import type { Slot } from '../slots.ts';
 import { GAMEDAY, MEMBER_LABEL } from '../types.ts';
 import type { Api } from './api.ts';
+import { whyEnded } from './causes.ts';
 import { killPod, pausePod, podShell, resumePod } from './pod_commands.ts';
 import { PodLog } from './pod_log.ts';
+import type { Watched } from './watched.ts';
 
 export interface PodMemberOptions extends Slot {
   readonly api: Api;
+  readonly events: Pick<Watched<Event>, 'all'>;
   readonly position: number;
   readonly address: Address | undefined;
   readonly logFile: string;
@@ -47,6 +50,7 @@ export class PodMember implements Member {
   readonly group: string;
   readonly workload: string;
   readonly replica: number;
+  readonly container: Member['container'];
   readonly address: Address | undefined;
   readonly log: PodLog;
   readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
@@ -78,6 +82,7 @@ export class PodMember implements Member {
     this.group = options.group;
     this.workload = options.workload;
     this.replica = options.replica;
+    this.container = options.isOfChart ? { service: options.workload, replica: options.replica } : undefined;
     this.address = options.address;
     this.log = new PodLog(options.api, options.logFile);
   }
@@ -113,7 +118,9 @@ export class PodMember implements Member {
 
   get #isInService(): boolean {
     const { pod } = this;
-    return pod !== undefined && !isLeaving(pod) && isReady(pod) && !this.#ended.has(mainOf(pod)?.containerID);
+    if (pod === undefined || isLeaving(pod) || !isReady(pod) || this.#ended.has(mainOf(pod)?.containerID)) return false;
+    // A container that fails its liveness probe stays ready during its grace period.
+    return whyEnded(pod, mainName(pod), mainOf(pod)?.state?.running ?? {}, this.#options.events.all).how === undefined;
   }
 
   /**
@@ -239,6 +246,7 @@ export class PodMember implements Member {
       if (state?.terminated) await this.log.save();
     }
     const details = {
+      ...whyEnded(pod, name, ending, this.#options.events.all),
       at: Date.parse(finishedAt),
       wasRestarted: true,
       ...(!isMain && { name: `${name} of ${this.label}`, cause: causeIn(message) }),
