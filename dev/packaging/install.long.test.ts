@@ -208,6 +208,15 @@ test('`npm install -g .` in the clone gives the command', async () => {
   await expectToWork(join(prefix, 'bin/gameday'));
 });
 
+// A global install takes the peers of a bundled package for bundled, too, and leaves their folders empty if they are not.
+test('installed globally from a packed file, it has all its packages', async () => {
+  const prefix = join(base, 'global-archive');
+  await run('npm', ['install', '--global', '--prefix', prefix, archive], project);
+  expect((await run(join(prefix, 'bin/gameday'), ['check', 'kv/smoke'], project)).stderr).toContain(
+    '1 scenario checked',
+  );
+});
+
 test('npm builds it from git, if that is allowed', async () => {
   const directory = emptyProject();
   await manager('npm12/bin/npm-cli.js', ['install', '--allow-git=root', `git+file://${clone}`], directory);
