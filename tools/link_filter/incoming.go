@@ -25,7 +25,7 @@ func dropIncoming(rules []rule) (names []string, err error) {
 	batch := encode(request(newTable), request(deleteTable), request(newTable), request(newChain, attribute(3, []byte(tableName)), prerouting))
 	add := func(name string, matches []byte) {
 		drop := expression("immediate", number(1, 0), nested(2, nested(2, number(1, 0))))
-		batch = encode(batch, request(newRule, attribute(2, []byte(tableName)), nested(4, matches, expression("counter"), drop)))
+		batch = append(batch, request(newRule, attribute(2, []byte(tableName)), nested(4, matches, expression("counter"), drop))...)
 		names = append(names, name)
 	}
 	for _, each := range rules {
@@ -66,7 +66,7 @@ func (d *device) divertArrivals(senders []netip.Addr) error {
 		matches := encode(loadMeta(metaEtherType), compare(equal, []byte{8, 0}), source, compare(equal, address.AsSlice()))
 		index := expression("immediate", number(1, register), nested(2, attribute(1, uint32(d.index))))
 		divert := nested(4, matches, index, expression("fwd", number(1, register)))
-		batch = encode(batch, ofLinks(newTable), ofLinks(newChain, attribute(3, chain), ingress), ofLinks(newRule, attribute(2, chain), divert))
+		batch = append(batch, encode(ofLinks(newTable), ofLinks(newChain, attribute(3, chain), ingress), ofLinks(newRule, attribute(2, chain), divert))...)
 	}
 	return commit(batch)
 }

@@ -63,7 +63,8 @@ type peer struct {
 	drifts  map[string]*drift
 	buckets map[string]bucket
 	exit    *exit
-	queue   chan *heldPacket
+	// While it has packets, `forward` runs.
+	queue []heldPacket
 	// Closing this channel releases the packets that are held.
 	released chan struct{}
 }
@@ -173,9 +174,7 @@ func (f *filter) divert(rules []rule) {
 	var senders []netip.Addr
 	for each, own := range wanted {
 		if f.peers[each] == nil {
-			queue := make(chan *heldPacket, packetsMax)
-			f.peers[each] = &peer{nil, map[string]*drift{}, map[string]bucket{}, openExit(), queue, make(chan struct{})}
-			go f.forward(f.peers[each])
+			f.peers[each] = &peer{drifts: map[string]*drift{}, buckets: map[string]bucket{}, exit: openExit(), released: make(chan struct{})}
 		}
 		f.peers[each].rules = own
 		if each.isArriving {
@@ -212,10 +211,9 @@ func (f *filter) take(packet []byte) {
 	if len(rules) == 0 && to.rules != nil {
 		// It is for the other end to strike, and must not wait behind held packets.
 		to.exit.send(packet)
-	} else if delay, passes := f.treat(to, rules, len(packet), now); passes {
-		select {
-		case to.queue <- &heldPacket{packet, now.Add(delay)}:
-		default:
+	} else if delay, passes := f.treat(to, rules, len(packet), now); passes && len(to.queue) < packetsMax {
+		if to.queue = append(to.queue, heldPacket{packet, now.Add(delay)}); len(to.queue) == 1 {
+			go f.forward(to)
 		}
 	}
 }
@@ -268,9 +266,10 @@ func duration(ms float64) time.Duration {
 
 // forward sends a peer's packets when they are due. It keeps their order, because TCP takes a change of order for a loss.
 func (f *filter) forward(to *peer) {
-	for packet := range to.queue {
-		f.lock.Lock()
-		isStruck, released := to.rules != nil, to.released
+	f.lock.Lock()
+	defer f.lock.Unlock()
+	for len(to.queue) > 0 {
+		packet, isStruck, released := to.queue[0], to.rules != nil, to.released
 		f.lock.Unlock()
 		if wait := time.Until(packet.due); isStruck && wait > 0 {
 			timer := time.NewTimer(wait)
@@ -281,5 +280,7 @@ func (f *filter) forward(to *peer) {
 			}
 		}
 		to.exit.send(packet.bytes)
+		f.lock.Lock()
+		to.queue = to.queue[1:]
 	}
 }

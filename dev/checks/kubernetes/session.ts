@@ -70,5 +70,6 @@ async function openLocal(opened: AsyncDisposableStack, { isBare, signal, onStep 
     await renewVolumes(localKubectl);
     await installDefinitions(localKubectl);
   }
+  onStep('in the local cluster');
   return { kubeconfig: KUBECONFIG, context: CONTEXT, image: IMAGE };
 }
