@@ -13,19 +13,19 @@ import { readScrapeJobs } from '../inputs/compose/scrape_jobs.ts';
 import { whyLeftOut } from '../inputs/compose/services.ts';
 import { mayPush } from '../inputs/compose/telemetry.ts';
 import { alwaysFires } from '../inputs/rules/analysis.ts';
-import { labelMatchers, readExpression, type Selector, selectorsOf } from '../inputs/rules/expression.ts';
 import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { GamedayError } from '../model/error.ts';
 import { EXIT } from '../model/exit_code.ts';
 import { formatProblem } from '../model/problems.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { shellWord } from '../model/shell_word.ts';
-import { type AdoptedChart, hasDashboardOf, hasRulesOf, isPartOf } from './chart.ts';
+import { type AdoptedChart, hasDashboardOf, hasRulesOf, isPartOf, monitoredServices } from './chart.ts';
 import { chooseNodes, contextsAround, endpointWord, mountedConfiguration, mountedRules } from './compose_nodes.ts';
 import { chooseDashboards } from './dashboards.ts';
-import { calledEntries, localAddress, portOf, strayAddress } from './entry_choice.ts';
+import { calledEntries, localAddress, ownServices, portOf, strayAddress } from './entry_choice.ts';
 import type { HomeOptions } from './home.ts';
 import { chooseEntry, filesWithApplication, NO_APPLICATION } from './load_target.ts';
+import { valuesNamedBy } from './named_labels.ts';
 import { type Repository, readOrEmpty } from './repository.ts';
 import { assertAddressable, rankScripts, whyUnusable } from './script_choice.ts';
 
@@ -126,7 +126,7 @@ function metricsOutside(
   const scraped = address === undefined ? undefined : scrapeAt(address, repository);
   const known = scraped?.path ?? metricsPath ?? chart?.targets[0]?.__metrics_path__;
   if (known === undefined && (rules.length === 0 || (canPush && !canServe))) return pushing;
-  const job = scraped?.labels.job ?? chart?.targets[0]?.job ?? jobsNamedBy(rules)[0];
+  const job = scraped?.labels.job ?? chart?.targets[0]?.job ?? valuesNamedBy(rules, 'job')[0];
   return {
     ...pushing,
     metrics: { path: known ?? usualPath, ...(job !== undefined && job !== 'gameday' && { job }) },
@@ -188,7 +188,7 @@ async function inCompose(
   request: AdoptionRequest,
   repository: Repository,
 ): Promise<Pick<Adoption, 'compose' | 'layout' | 'metrics' | 'pushes' | 'notes'>> {
-  const { service: chosen, workingDirectory } = request;
+  const { service: chosen, workingDirectory, chart } = request;
   const entry =
     chosen === undefined
       ? await chooseEntry(project, files, { repository, workingDirectory, script })
@@ -201,20 +201,25 @@ async function inCompose(
   // Without a prometheus.yml, rules need metrics of every node, which a further service may not have.
   const guessesMetrics =
     prometheus === undefined && (request.metricsPath !== undefined || (rules.length > 0 && !onlyPushes));
-  const nodes = chooseNodes(project, entry, guessesMetrics || chosen ? [] : calledEntries(project, script), jobs);
+  const monitored = guessesMetrics && chart ? monitoredServices(chart, ownServices(project), entry.service) : [];
+  const called = guessesMetrics || chosen ? [] : calledEntries(project, script);
+  const all = chooseNodes(project, entry, called, [...jobs, ...monitored]);
+  // An entry that the chart's monitors leave out has no metrics.
+  const withMetrics = all.filter(({ service }) => monitored.some((each) => each.service === service));
+  const nodes = withMetrics.length > 0 ? withMetrics : all;
   const services = nodes.map((node) => endpointWord(project, { ...node, path: '' }));
   const compose: ComposeNodes = {
     file: files.length === 1 ? files[0]! : files,
     services,
     ...(entryWord !== services[0] && { entry: entryWord }),
     ...(prometheus !== undefined && { prometheus }),
-    ...(guessesMetrics && guessedJobs(services, jobsNamedBy(rules))),
+    ...(guessesMetrics && guessedJobs(services, valuesNamedBy(rules, 'job'))),
   };
   // The manifest's `metrics` says that every node serves them.
   const paths = nodes.map(({ service }) => jobs.find((job) => job.service === service)?.path);
   const scrapedPath = paths.includes(undefined) ? undefined : paths[0];
   const metricsPath = guessesMetrics
-    ? (request.metricsPath ?? request.chart?.targets[0]?.__metrics_path__ ?? usualPath)
+    ? (request.metricsPath ?? chart?.targets[0]?.__metrics_path__ ?? usualPath)
     : scrapedPath;
   const metrics = metricsPath === undefined ? undefined : { path: metricsPath };
   const layout = layoutOf(project, prometheus, { compose, metrics });
@@ -283,24 +288,8 @@ export function readTeamRules(files: readonly string[]): FileRule[] {
   return read.flatMap(({ groups }) => groups.flatMap(({ rules }) => rules));
 }
 
-/** Returns the values that the rules give as `job="…"`, the most frequent first. */
-function jobsNamedBy(rules: readonly FileRule[]): string[] {
-  const selectors = rules.flatMap(({ expr }) => selectorsIn(expr));
-  const named = selectors
-    .flatMap(({ text }) => labelMatchers(text))
-    .flatMap(({ label, operator, value }) => (label === 'job' && operator === '=' ? value : []));
-  const countOf = (job: string) => named.filter((each) => each === job).length;
-  return [...new Set(named)].sort((a, b) => countOf(b) - countOf(a));
-}
-
 /** Returns the watchdogs, which fire in every run, whatever the system does. */
 export function unfitAlerts(rules: readonly FileRule[]): AlertNotJudged[] {
   const watchdogs = rules.flatMap(({ alert, expr }) => (alert && alwaysFires(expr) ? alert : []));
   return [...new Set(watchdogs)].map((alert) => ({ alert, reason: 'it always fires' }));
-}
-
-/** Returns no selector for an expression that cannot be read. `gameday check` and a run say what is wrong with it. */
-export function selectorsIn(expr: string): readonly Selector[] {
-  const expression = readExpression(expr);
-  return expression.unreadAt === undefined ? selectorsOf(expression) : [];
 }

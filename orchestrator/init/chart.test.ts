@@ -77,6 +77,13 @@ test('a folder that mixes environments gives way to one of them', async () => {
   expect(text).toContain('k8s/dev. --chart chooses');
 });
 
+test('the namespace is the one that the rules expect, unless the objects name another', async () => {
+  const rules = { ...PLAIN, 'k8s/rules.yaml': PROMETHEUS_RULE.replace('job="api"', 'namespace="store"') };
+  expect((await init(rules)).manifest).toContain("kubernetes: { path: 'k8s', namespace: 'store' }");
+  const placed = WORKLOAD.replace('{ name: api }', '{ name: api, namespace: shop }');
+  expect((await init({ ...rules, 'k8s/app/api.yaml': placed })).manifest).not.toContain('namespace');
+});
+
 test('a broken chart is left out if something else starts the nodes', async () => {
   const files = { 'k8s/api.yaml': `${WORKLOAD}---\n[` };
   expect((await init(files, { command: 'serve' })).text).toMatch(

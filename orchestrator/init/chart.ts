@@ -6,9 +6,10 @@ import type { KubernetesChart } from '../../api/kubernetes.ts';
 import { listText } from '../../basics/list_text.ts';
 import { messageOf } from '../../basics/message_of.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
+import type { Endpoint } from '../inputs/compose/services.ts';
 import { entryOf } from '../inputs/kubernetes/entry.ts';
-import { type MonitoringFile, monitoringFiles } from '../inputs/kubernetes/monitoring_files.ts';
-import { madeUpCluster } from '../inputs/kubernetes/monitors/made_up.ts';
+import { type MonitoringFile, monitoringFiles, rulesOfChart } from '../inputs/kubernetes/monitoring_files.ts';
+import { madeUpCluster, podsOfMembers } from '../inputs/kubernetes/monitors/made_up.ts';
 import { jobsOfChart } from '../inputs/kubernetes/monitors/plan.ts';
 import { type PodTarget, targetsOf } from '../inputs/kubernetes/monitors/targets.ts';
 import { isHelmChart, obtainRenderers, type Rendered, renderChart } from '../inputs/kubernetes/render.ts';
@@ -17,6 +18,7 @@ import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Labels } from '../model/kubernetes.ts';
+import { inExpectedNamespace } from './chart_namespace.ts';
 import { chartCandidates } from './chart_search.ts';
 import { monitoringSwitches, switchedOn, valuesFiles, withValuesFile } from './chart_values.ts';
 import { type Destination, type InitOptions, pathWord } from './options.ts';
@@ -38,6 +40,7 @@ export interface AdoptedChart {
 
 /** Each candidate is rendered, so their number is bounded. */
 const CANDIDATES_MAX = 6;
+const IN_CHART = 'Add .gameday/ to .helmignore, so that runs do not get into your chart.';
 const NO_RULES = 'The chart has no rules with these values. If others add some, give them with --values or --set.';
 
 /** Returns undefined if the repository has no chart. Throws the reason if none can be rendered. */
@@ -105,10 +108,9 @@ async function read(paths: readonly string[], destination: Destination, flags: I
   await obtainRenderers(field, home, obtaining);
   if (helm !== undefined && field.values === undefined) field = await withValuesFile(field, helm, destination);
   const switches = helm === undefined ? [] : await monitoringSwitches(field, helm, destination);
-  field = switchedOn(field, switches);
+  field = await inExpectedNamespace(switchedOn(field, switches), destination);
   const rendered = await renderChart(field, home, obtaining.signal);
-  const files = monitoringFiles(rendered);
-  const rules = files.filter(({ kind }) => kind === 'rules').flatMap(rulesIn);
+  const rules = rulesOfChart(rendered);
   const values = (field.values ?? []).map((file) => resolve(home, file));
   const unused = helm === undefined || flags.values ? [] : valuesFiles(helm).filter((file) => !values.includes(file));
   const notes = [
@@ -116,9 +118,10 @@ async function read(paths: readonly string[], destination: Destination, flags: I
       ? [`The manifest turns on ${listText(switches)}. Make sure that your cluster has that monitoring, too.`]
       : []),
     ...(helm !== undefined && rules.length === 0 ? [NO_RULES] : []),
+    ...(helm !== undefined && isBelow(helm, home) ? [IN_CHART] : []),
     ...notUsed(unused, '--values', destination),
   ];
-  const dashboards = files.filter(({ kind }) => kind === 'dashboards');
+  const dashboards = monitoringFiles(rendered).filter(({ kind }) => kind === 'dashboards');
   return { field, paths, values, rendered, rules, dashboards, targets: scrapedBy(rendered, field), notes };
 }
 
@@ -129,13 +132,20 @@ function scrapedBy(rendered: Rendered, field: KubernetesChart): Labels[] {
   return targets.sort((a, b) => isTested(b) - isTested(a)).map(({ labels }) => labels);
 }
 
-function rulesIn(source: { readonly name: string; readonly text: string }): FileRule[] {
-  return readRuleFile(source).groups.flatMap(({ rules }) => rules);
+/** Returns those services of a Compose project that stand for pods which the chart's monitors scrape. */
+export function monitoredServices({ rendered, field }: AdoptedChart, names: readonly string[], entry: string) {
+  const jobs = jobsOfChart(rendered, field);
+  const { services } = madeUpCluster(rendered);
+  const pods = podsOfMembers(rendered, field, names, [entry]);
+  return names.flatMap((service, place): Endpoint[] => {
+    const [target] = targetsOf(jobs, { services, pods: [pods[place] ?? []].flat() });
+    return target === undefined ? [] : [{ service, port: Number(target.labels.__address__!.split(':')[1] ?? 80) }];
+  });
 }
 
 /** Whether the chart deploys each rule of a file, which would then be judged twice. */
 export function hasRulesOf({ rules }: AdoptedChart, file: string, by: 'name' | 'expression'): boolean {
-  const own = rulesIn({ name: file, text: readOrEmpty(file) });
+  const own = readRuleFile({ name: file, text: readOrEmpty(file) }).groups.flatMap((group) => group.rules);
   const keyOf = ({ alert, record, expr }: FileRule) => [alert, record, by === 'name' ? '' : expr.trim()].join();
   const isDeployed = (rule: FileRule) => rules.map(keyOf).includes(keyOf(rule));
   return own.length > 0 && own.every(isDeployed);

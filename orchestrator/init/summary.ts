@@ -11,9 +11,10 @@ import type { FileRule } from '../inputs/rules/file.ts';
 import { lackingAlerts, notJudgedLine } from '../inputs/rules/lacks.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { addressVariables } from '../programs/k6/address_variables.ts';
-import { type Adoption, selectorsIn } from './adoption.ts';
+import type { Adoption } from './adoption.ts';
 import type { AdoptedChart } from './chart.ts';
 import { calledEntries } from './entry_choice.ts';
+import { selectorsIn } from './named_labels.ts';
 import { pathWord, type Surroundings } from './options.ts';
 import type { Summary } from './writing.ts';
 

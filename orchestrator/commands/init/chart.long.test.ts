@@ -54,21 +54,34 @@ test("a missing value or subchart gives Helm's message and the next step", async
   );
 });
 
-test('a value keeps its commas, hooks are included, and random values agree', async () => {
+test('a chart around the home keeps commas, hooks and its random values', async () => {
   const hook = (name: string) =>
     `apiVersion: v1\nkind: Pod\nmetadata: { name: ${name}, annotations: { helm.sh/hook: ${name} } }\n`;
   writeRepository(directory, {
-    'chart/Chart.yaml': CHART,
-    'chart/templates/a.yaml': configMap('{ hosts: "{{ .Values.hosts }}", random: "{{ randAlpha 9 }}" }'),
-    'chart/templates/b.yaml': `${hook('pre-install')}---\n${hook('test')}`,
+    'Chart.yaml': CHART,
+    // Helm refuses a chart with such a file.
+    '.gameday/runs/1/requests.ndjson': ' '.repeat(6e6),
+    'templates/a.yaml': configMap('{ hosts: "{{ .Values.hosts }}", random: "{{ randAlpha 9 }}" }'),
+    'templates/b.yaml': `${hook('pre-install')}---\n${hook('test')}`,
   });
-  const chart = { path: 'chart', set: { hosts: 'a,b=c' } };
+  const chart = { path: '.', set: { hosts: 'a,b=c' } };
   const rendered = await renderChart(chart, directory);
   expect(rendered).toMatchObject({
     namespace: 'shop',
     objects: [{ data: { hosts: 'a,b=c' } }, { metadata: { name: 'pre-install' } }],
   });
   expect(await renderChart(chart, directory)).toEqual(rendered);
+});
+
+test('with a Compose file, the nodes are the services that the monitors scrape', async () => {
+  const compose = "services:\n  web: { build: web, ports: ['8080:80'], depends_on: [api] }\n  api: { build: api }";
+  const web = WORKLOAD.replaceAll(/(name|app): api/g, '$1: web');
+  const { manifest } = await init({
+    'compose.yaml': compose,
+    'k8s/all.yaml': [WORKLOAD, web, MONITOR, PROMETHEUS_RULE].join('---\n'),
+  });
+  expect(manifest()).toContain("compose: { file: 'compose.yaml', services: ['api:8080'], entry: 'web' }");
+  expect(manifest()).toContain("kubernetes: { path: 'k8s' }");
 });
 
 test('init takes the overlay of a kustomization', async () => {

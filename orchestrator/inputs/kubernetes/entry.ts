@@ -36,6 +36,7 @@ export function entryOf(rendered: Rendered, chart: KubernetesChart): Entry | und
   const signs = (service: Named<Service>) => [
     behind(service).some((name) => chart.tested?.includes(name) ?? true),
     workloadsBehind(service, workloads).some(({ object }) => isApplication(object)),
+    !/(^|-)(admin|docs|console|dashboard)(-|$)/.test(service.metadata.name),
     routed.some(({ name }) => name === service.metadata.name),
     !sourceOf(rendered, service).includes('/charts/'),
     service.spec!.ports!.some((port) => !isForMetrics(port)),
@@ -43,6 +44,7 @@ export function entryOf(rendered: Rendered, chart: KubernetesChart): Entry | und
     service.spec!.ports!.some(isHttp),
     service.spec!.clusterIP !== 'None',
     service.metadata.name === rendered.release,
+    /(^|-)(api|backend|server)$/.test(service.metadata.name),
   ];
   const [name, port] = chart.entry?.split(':') ?? [];
   const service = name === undefined ? best(services, signs) : services.find(({ metadata }) => metadata.name === name);

@@ -1,11 +1,15 @@
 /** Renders a Helm chart. */
 
-import { join, resolve } from 'node:path';
+import { cpSync, mkdtempDisposableSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join, resolve } from 'node:path';
 import { parse } from 'yaml';
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
 import { orUndefined, textOrEmpty } from '../../../basics/or_undefined.ts';
+import { DATA_FOLDER } from '../../files/data_directory.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { pathFrom, shellWord } from '../../model/shell_word.ts';
+import { isBelow } from '../system_files.ts';
 import { objectsIn, type SourcedObject } from './objects.ts';
 import type { Renderer } from './renderer.ts';
 
@@ -28,6 +32,7 @@ export async function helmObjects(
   chart: KubernetesChart & { readonly path: string; readonly release: string; readonly namespace: string },
   home: string,
 ): Promise<SourcedObject[]> {
+  using copy = isBelow(chart.path, home) ? copyWithoutRuns(chart.path) : undefined;
   const text = await helm([
     'template',
     '--skip-tests',
@@ -37,7 +42,7 @@ export async function helmObjects(
     ...Object.entries(chart.set ?? {}).map(([key, value]) => `--set=${key}=${escaped(String(value))}`),
     '--',
     chart.release,
-    chart.path,
+    copy?.path ?? chart.path,
   ]).catch((error: unknown) => {
     throw hasCode(error, 'USAGE')
       ? new GamedayError('USAGE', error.message + nextStep(error.message, chart.path))
@@ -45,6 +50,14 @@ export async function helmObjects(
   });
   const parts = text.split(/^---\n# Source: (.+)\n/m);
   return parts.flatMap((source, index) => (index % 2 === 1 ? objectsIn(parts[index + 1]!, source) : []));
+}
+
+/** Helm reads every file in a chart's folder, and refuses large ones such as those of runs. */
+function copyWithoutRuns(chart: string) {
+  const folder = mkdtempDisposableSync(join(tmpdir(), 'gameday-chart-'));
+  const filter = (path: string) => ![DATA_FOLDER, '.git', 'node_modules'].includes(basename(path));
+  cpSync(chart, folder.path, { recursive: true, filter });
+  return folder;
 }
 
 /** Gameday downloads no subchart, since that would write into the team's folder. */

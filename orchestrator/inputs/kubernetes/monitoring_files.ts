@@ -10,7 +10,7 @@ import { replaceFile } from '../../files/replace_file.ts';
 import type { KubernetesObject } from '../../model/kubernetes.ts';
 import type { WithValues } from '../../model/parameters.ts';
 import { isRuleText } from '../rules/documents.ts';
-import { rulesYaml } from '../rules/file.ts';
+import { type FileRule, readRuleFile, rulesYaml } from '../rules/file.ts';
 import { obtainRenderers, type Rendered, renderChart, sourceOf } from './render.ts';
 import { chartWith } from './values.ts';
 
@@ -36,6 +36,11 @@ export function monitoringFiles(rendered: Rendered): MonitoringFile[] {
     const folder = source.replace(/\.\w+$/, '');
     return filesIn(object).map((file) => ({ ...file, name: harmless(`${folder}/${file.name}`) }));
   });
+}
+
+export function rulesOfChart(rendered: Rendered): FileRule[] {
+  const files = monitoringFiles(rendered).filter(({ kind }) => kind === 'rules');
+  return files.flatMap((file) => readRuleFile(file).groups.flatMap(({ rules }) => rules));
 }
 
 function filesIn(object: KubernetesObject & Content): MonitoringFile[] {
