@@ -1,5 +1,6 @@
 /** Lists the series that a system exports itself, over several runs. Those of errors may be in only one of them. */
 
+import { isClusterMetric } from '../inputs/kubernetes/monitors/cluster_series.ts';
 import { anyOf as patternOf } from '../model/jobs.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
@@ -26,7 +27,8 @@ export class Inventory {
 
   async add(api: Pick<PromApi, 'series' | 'samples'>, { load, isCounter = {} }: RunRecord): Promise<void> {
     const { from, to = from } = load!;
-    for (const labels of await api.series([OF_THE_SYSTEM], from, to)) this.#series.set(keyOf(labels), labels);
+    for (const labels of await api.series([OF_THE_SYSTEM], from, to))
+      if (!isClusterMetric(labels.__name__!)) this.#series.set(keyOf(labels), labels);
     for (const { labels, histograms } of await api.samples(TIMED, to, Math.min(to - from, 60_000)))
       if (histograms.length > 0) this.#natives.add(labels.__name__!);
     for (const [name, counts] of Object.entries(isCounter)) this.#isCounter.set(name, counts);

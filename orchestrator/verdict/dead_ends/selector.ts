@@ -1,5 +1,6 @@
 /** The one answer to why a selector matches no stored series. Alerts, forecasts and dashboards all ask here. */
 
+import { isKubeMetricOfRun } from '../../inputs/kubernetes/monitors/kube_series.ts';
 import {
   forRangeQuery,
   type LabelMatcher,
@@ -39,6 +40,9 @@ export async function whyNoSeries(probe: Probe, selector: Selector, sources?: So
   if (await probe.hasSeries(text)) return undefined;
   if (name === null) return withHarmless({ kind: 'lack', text: `no series matches \`${text}\`` });
   const ofMetric = await probe.seriesOfMetric(name);
+  const isOfState = isKubeMetricOfRun(name) && (ofMetric.length === 0 || name.endsWith('_reason'));
+  if (isOfState && (await probe.names()).includes('kube_pod_info'))
+    return withHarmless({ kind: 'no errors', text: `no object was in the state that \`${text}\` selects` });
   // Two programs may export one name with different labels.
   const ofTargets = ofMetric.filter(isOfTargets(selector));
   const noTarget = sources && (await lackOfTarget(probe, selector, sources));

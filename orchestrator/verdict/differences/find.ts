@@ -1,6 +1,7 @@
 /** The step that says what changed in a run. The judge calls it on the stored series, and a run under way on its live ones. */
 
 import { messageOf } from '../../../basics/message_of.ts';
+import { isClusterMetric } from '../../inputs/kubernetes/monitors/cluster_series.ts';
 import type { Difference } from '../../model/differences.ts';
 import { sendingEnd } from '../../model/early_end.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -138,7 +139,7 @@ export async function readSignals(sources: Sources, compared: Compared, sought: 
 
 /** Looks at all exported series at a few moments, and returns the metrics that are worth a closer look. */
 async function changedMetrics({ api, record }: Sources, groups: Groups, compared: Compared, sought: Sought) {
-  const names = (await api.metricNames()).filter(sought === 'stops' ? showsWork : showsTrouble);
+  const names = (await ownMetrics(api)).filter(sought === 'stops' ? showsWork : showsTrouble);
   if (names.length === 0) return [];
   const { cells, before, late } = compared;
   const coarse = new Cells(cells.edges[before.from]!);
@@ -160,6 +161,10 @@ async function changedMetrics({ api, record }: Sources, groups: Groups, compared
     METRICS_MAX,
   );
   return names.filter((other) => chosen.some((name) => name === other || (sought === 'rises' && needs(name, other))));
+}
+
+async function ownMetrics(api: Queries): Promise<string[]> {
+  return (await api.metricNames()).filter((name) => !isClusterMetric(name));
 }
 
 /** The resource of each level, and the series of its limit. */
@@ -189,7 +194,7 @@ export async function readWatched(
   const cells = new Cells(Math.round(from));
   cells.extend(to, Math.max(SCRAPE_MS, record.scrapeIntervalMs ?? 0), GROWTH_CELLS);
   const groups = new Groups(record);
-  const names = [...Object.keys(EXPORTED), ...(await api.metricNames()).filter(isQueue)];
+  const names = [...Object.keys(EXPORTED), ...(await ownMetrics(api)).filter(isQueue)];
   const [measured, exported, sent, users] = await Promise.all([
     sample(api, MEASURED, cells),
     sample(api, `sum by (__name__, job, instance, node) (${selector(names).replace('}', ', job!="gameday"}')})`, cells),

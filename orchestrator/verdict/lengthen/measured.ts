@@ -12,6 +12,7 @@ import { whyNoSeries } from '../dead_ends/selector.ts';
 import { judgedExpression } from '../materialise.ts';
 import { isFrom, type Pusher, SDK_INTERVAL_MS, silenceMsMax } from '../pushes.ts';
 import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';
+import { withSpreadSteps } from './coarse_tracks.ts';
 import { asPushed } from './pushed_tracks.ts';
 import { type KindHints, Ticks, type Track, toTracks } from './tracks.ts';
 
@@ -83,7 +84,7 @@ export class Measured {
     return [...distinct.values()].flatMap((series) => {
       const pusher = this.#pushers.find((each) => isFrom(series.labels, each));
       const tracks = toTracks(series, this.ticks, hints);
-      return pusher === undefined ? tracks : tracks.map((track) => asPushed(track, pusher, this.ticks));
+      return tracks.map((track) => (pusher ? asPushed(track, pusher, this.ticks) : withSpreadSteps(track, this.ticks)));
     });
   }
 

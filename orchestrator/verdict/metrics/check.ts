@@ -1,6 +1,7 @@
 /** Compares the system's own metrics with what the run knows: what the clients got, and when processes restarted. */
 
 import { counted } from '../../../basics/counted.ts';
+import { isClusterMetric } from '../../inputs/kubernetes/monitors/cluster_series.ts';
 import { type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
 import { isOwnRule } from '../../model/other_alerts.ts';
 import type { RunRecord } from '../../model/record.ts';
@@ -44,7 +45,9 @@ const CALM_MS_MAX = 300_000;
 
 export async function checkMetrics(sources: Sources, record: RunRecord, traffic?: Traffic): Promise<MetricFacts> {
   const { api, rules, run } = sources;
-  const names = record.simulated ? [] : (await api.metricNames()).filter((name) => !NOT_EXPORTED.test(name));
+  const names = record.simulated
+    ? []
+    : (await api.metricNames()).filter((name) => !NOT_EXPORTED.test(name) && !isClusterMetric(name));
   const isCounter = typesOf(record, new Set(names));
   const calm = subtract([run.loading], disturbances(record, run));
   const { from, to } = longest(calm);

@@ -6,10 +6,13 @@ import { isKubeMetricOfRun } from './kube_series.ts';
 export const KUBE_STATE = 'kube-state-metrics';
 export const CADVISOR = 'cAdvisor';
 
+const OF_CONTAINERS =
+  /^container_(cpu|memory|network|fs|blkio|spec|oom|pressure|processes|threads|tasks|sockets|file_descriptors|ulimits|last_seen|start_time)[^:]*$/;
+
 /** What a cluster runs for all teams, by the names of its metrics and of its jobs in kube-prometheus-stack. */
 const PROGRAMS: readonly (readonly [name: string, metrics: RegExp, job?: string])[] = [
   [KUBE_STATE, /^kube_[^:]+$/, 'kube-state-metrics'],
-  [CADVISOR, /^container_(cpu|memory|network|fs|spec|oom|processes|threads|last_seen|start_time)[^:]*$/, 'kubelet'],
+  [CADVISOR, OF_CONTAINERS, 'kubelet'],
   ['the kubelet', /^(kubelet_|machine_|prober_probe_)[^:]+$/],
   [
     'node-exporter',
@@ -35,6 +38,11 @@ export function clusterNeed({ name, matchers }: Selector): ClusterNeed | undefin
   if (program === undefined) return undefined;
   const isComputed = program === KUBE_STATE && (name === 'up' || isKubeMetricOfRun(name!));
   return { program, isOnKubernetes: isComputed || program === CADVISOR };
+}
+
+/** Whether a run on Kubernetes adds the metric to the system's own. It says nothing of their work. */
+export function isClusterMetric(name: string): boolean {
+  return OF_CONTAINERS.test(name) || isKubeMetricOfRun(name);
 }
 
 /** Says what an alert lacks, as the rest of a sentence that begins with "it needs". */
