@@ -83,15 +83,14 @@ test('--dependencies finds the node that never connects to its database again', 
   expect(JSON.parse(stdout).dependencies[0]).toMatchObject({ service: 'db', fault: 'pause', result: 'fail' });
 });
 
-test('a pod that starts during a partition keeps the run from passing', async () => {
+test('a new pod during a partition keeps the run from passing', async () => {
   const faults = [
-    { name: 'dies', at: '1s', when: { log: 'compacting' }, within: '30s', kill: 'same', heal_after: '1s' },
-    { name: 'cut', at: '3s', partition: 'db', heal_after: '35s' },
+    { name: 'cut', at: '3s', partition: 'db', heal_after: '30s' },
+    { name: 'again', at: '6s', restart: 'node:0' },
   ];
-  const words = await planted('lost-writes', { name: 'none', hasDatabase: true, seconds: 45, faults });
-  // The line comes after 20 s, which `check` cannot know.
+  const words = await planted('lost-writes', { name: 'none', hasDatabase: true, seconds: 35, faults });
   const { stdout, stderr } = await playground.run('run', ...words, '--rate', '3/s');
-  expect(stdout + stderr).toContain('node 0 got a new pod during "cut"');
+  expect(stdout + stderr).toContain('node 0 restarted and was briefly not cut off');
   expect(playground.record().verdict!.result).toBe('inconclusive');
 });
 
