@@ -5,6 +5,7 @@ import type { RunContext } from '../../context/run_context.ts';
 import type { Cluster } from '../../members/types.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { haltedMembers, memberAddresses, memberRoutes, scrapeThrough } from './member_routes.ts';
+import type { Route } from './proxy/patience.ts';
 import { readMissedScrapes, type ScrapeProxy, startScrapeProxy, tellProxy } from './proxy/start.ts';
 import type { TeamScrapes } from './team_scrapes.ts';
 
@@ -44,17 +45,19 @@ export class Scraping {
     if (!this.#waits && cluster.scrapedPods === undefined) return;
     const { journal, options } = this.#context;
     let told: readonly string[] | undefined;
-    let toldRoutes = '';
+    // The route to a pod that has gone stays, since Prometheus asks for some seconds more.
+    const routes: Record<string, Route> = {};
+    let toldRoutes = 0;
     const backAt: Record<string, number> = {};
     const tell = () => {
       const positions = haltedMembers(cluster.all, journal.record.faults);
       const halted = team?.addressesOf(positions) ?? memberAddresses(cluster, options.loaded.manifest, positions);
-      const routes = Object.fromEntries((cluster.scrapedPods && team?.routes()) ?? []);
-      if (told?.join() === halted.join() && toldRoutes === Object.keys(routes).join()) return;
+      if (cluster.scrapedPods) Object.assign(routes, Object.fromEntries(team!.routes()));
+      if (told?.join() === halted.join() && toldRoutes === Object.keys(routes).length) return;
       for (const address of told ?? []) if (!halted.includes(address)) backAt[address] = Date.now();
       tellProxy(journal.directory.path, { prometheusUrl, halted, backAt, routes });
       told = halted;
-      toldRoutes = Object.keys(routes).join();
+      toldRoutes = Object.keys(routes).length;
     };
     tell();
     clearInterval(this.#timer);

@@ -68,6 +68,17 @@ test.each([
     [...API, serviceMonitor({ ...selecting({ app: 'redis' }), endpoints: [{ port: 'metrics' }] })],
   ],
   ['the only Service has its own monitor', [...API, serviceMonitor(), serviceMonitor(selecting({ app: 'redis' }))]],
+  [
+    "the Service is for the cluster's own pods",
+    [
+      ...API,
+      {
+        ...service('dns', { selector: { app: 'dns' } }),
+        metadata: { name: 'dns', namespace: 'kube-system', labels: { app: 'dns' } },
+      },
+      serviceMonitor({ ...selecting({ app: 'dns' }), namespaceSelector: { any: true } }),
+    ],
+  ],
   ['a mesh adds the port', [...API, podMonitor({ podMetricsEndpoints: [{ port: 'http-envoy-prom' }] })]],
   ['the Service has addresses of its own', [service('api', { selector: undefined }), serviceMonitor()]],
 ])('nothing is said if %s', (_, objects) => {

@@ -128,7 +128,10 @@ function wrongNamespace(monitor: Monitor, meant: Chosen, around: Surroundings): 
 /** A Service without a selector gets its addresses from elsewhere. */
 function emptyService(service: Named<Service>, { pods, rendered }: Surroundings): Mistake | undefined {
   const wanted = service.spec?.selector ?? {};
-  const nearest = nearestTo(wanted, pods);
+  const nearest = nearestTo(
+    wanted,
+    pods.filter(({ metadata }) => metadata.namespace === service.metadata.namespace),
+  );
   const labels = nearest?.metadata.labels ?? {};
   const shared = Object.keys(wanted).filter((key) => key in labels);
   if (shared.length === 0 || isOperated({ matchLabels: wanted }, rendered)) return undefined;

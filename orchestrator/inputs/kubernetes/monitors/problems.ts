@@ -9,10 +9,11 @@ import { orUndefined, textOrEmpty } from '../../../../basics/or_undefined.ts';
 import { isOwnRule } from '../../../model/other_alerts.ts';
 import type { Problem } from '../../../model/problems.ts';
 import type { DeadMonitor } from '../../../model/scrape_targets.ts';
+import { parseFields, texts } from '../../compose/yaml_file.ts';
 import { readRuleFile } from '../../rules/file.ts';
 import { type RuleSet, rawSelectors } from '../../rules/rule_set.ts';
 import { MANIFEST_FILE, manifestFiles } from '../objects.ts';
-import { isHelmChart, type Rendered, renderChart } from '../render.ts';
+import { isHelmChart, KUSTOMIZATIONS, type Rendered, renderChart } from '../render.ts';
 import { clusterNeed, needText } from './cluster_series.ts';
 import { type Examined, examineMonitors } from './dead.ts';
 
@@ -53,12 +54,14 @@ function monitorProblem(
   return [{ severity: 'warning', file, line: 1, column: 1, message }];
 }
 
-/** The folders below a kustomization may be overlays for other clusters, and templates are rendered as the values say. */
+/** Templates are rendered as the values say, and a folder that a kustomization does not name may be for another cluster. */
 function filesOfChart(path: string): string[] {
-  if (!statSync(path).isDirectory()) return [];
+  if (!statSync(path, { throwIfNoEntry: false })?.isDirectory()) return [];
   if (isHelmChart(path))
     return manifestFiles(path).filter((file) => !/^(templates|charts|tests|ci)\//.test(relative(path, file)));
-  return readdirSync(path).flatMap((name) => (MANIFEST_FILE.test(name) ? join(path, name) : []));
+  const { resources, bases } = parseFields(KUSTOMIZATIONS.map((name) => textOrEmpty(join(path, name))).join(''));
+  const own = readdirSync(path).flatMap((name) => (MANIFEST_FILE.test(name) ? join(path, name) : []));
+  return [...own, ...[...texts(resources), ...texts(bases)].flatMap((name) => filesOfChart(resolve(path, name)))];
 }
 
 function undeployed(path: string, { objects }: Rendered, home: string): Problem[] {

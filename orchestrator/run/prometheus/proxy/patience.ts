@@ -31,7 +31,7 @@ export interface News {
   readonly halted: readonly string[];
   /** For each address that was halted, when it was last back, in epoch milliseconds. */
   readonly backAt: Readonly<Record<string, number>>;
-  /** The routes to the present pods, whose addresses change during a run. */
+  /** The routes to pods, whose addresses change during a run. */
   readonly routes?: Readonly<Record<string, Route>>;
 }
 
