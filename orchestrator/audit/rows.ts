@@ -171,9 +171,10 @@ export function mayBeCrowded({ fault, clients }: AuditRow, record: RunRecord): b
   if (verdict === undefined) return true;
   // A service that serves a route before a fault, and not at all after it, is not just short of CPU.
   const isOut = !ROWS[fault].isOverload && incidents.some(({ isOutage, cause }) => isOutage && cause === 'fault');
+  const isForSlowness = record.exits?.every((exit) => exit.isForSlowness);
   const isSure = ({ kind, subject }: Reason) =>
     // A member that starts on a crowded machine may run into its own timeouts.
-    (kind === 'exit' && clients !== undefined && !ROWS[fault].isOverload) ||
+    (kind === 'exit' && !isForSlowness && clients !== undefined && !ROWS[fault].isOverload) ||
     subject === LEAK_ALERT ||
     (kind === 'recovery' && isOut && !faults[0]?.notBack?.isSlow);
   const { rollout } = faults[0] ?? {};

@@ -128,7 +128,9 @@ test('fails a rollout for one dropped request, and names the flaw of its phase',
     { result: 'fail', text: '1 request failed while the pods of api were rolled out', cause: FLAWS.stop },
   ]);
   const early = answers('502', (second) => second === 12);
-  expect(harmsOf(play(ROLLED, early))).toMatchObject([{ result: 'fail', cause: undefined }]);
+  expect(harmsOf(play(ROLLED, early))).toMatchObject([
+    { result: 'fail', cause: undefined, waitedIn: expect.any(Array) },
+  ]);
 });
 
 test('fails a rollout in which the service itself answers with errors', () => {

@@ -101,6 +101,7 @@ export class ExitLog {
     const marks = {
       ...(member.name !== name && { member: member.name }),
       ...(details.diagnosis && { diagnosis: details.diagnosis }),
+      ...(details.isForSlowness && { isForSlowness: details.isForSlowness }),
       ...(wasRestarted && { wasRestarted }),
       ...(isRestart && { restarts: [at] }),
       ...(mayExit(member, scenario, manifest) && { isAllowed: true as const }),

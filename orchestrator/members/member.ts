@@ -151,7 +151,7 @@ export interface Ends {
 export type EndListener = (status: ExitStatus, details?: ExitDetails) => void;
 
 /** What a backend knows about an end, in addition to its status or in place of the usual words. */
-export interface ExitDetails extends Partial<Pick<ExitRecord, 'name' | 'at' | 'how' | 'diagnosis'>> {
+export interface ExitDetails extends Partial<Pick<ExitRecord, 'name' | 'at' | 'how' | 'diagnosis' | 'isForSlowness'>> {
   readonly cause?: string | undefined;
   readonly wasRestarted?: boolean;
 }

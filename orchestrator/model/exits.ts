@@ -26,6 +26,8 @@ export interface ExitRecord {
   readonly lastCause?: string;
   /** A clause that says why its supervisor has ended it. The log then adds nothing. */
   readonly diagnosis?: string;
+  /** Set if its supervisor has ended it for answering too late, which a busy machine may explain. */
+  readonly isForSlowness?: true;
   /** Set if its supervisor started it again. */
   readonly wasRestarted?: true;
   /** How often it ended in all. */

@@ -67,7 +67,7 @@ export interface Harm {
   readonly text: string;
   /** A clause that says why, if Kubernetes shows that. */
   readonly cause?: string | undefined;
-  /** Set if requests only waited, which a busy machine may explain. */
+  /** Set if a busy machine may explain it: requests only waited, or the settings of the pods show no flaw. */
   readonly waitedIn?: readonly Phase[];
 }
 
@@ -231,6 +231,12 @@ function ofSupervised(rollout: Rollout, { way, service, flaws, isDependency }: S
   const dropsAnyway = countsOf(phasesOf(rollout, 'before')).dropped > 0;
   const isDropping = dropsAnyway ? hasMore('dropped', phases, rollout) : countsOf(phases).dropped > 0;
   if (isDependency || !(isDropping || hasMore('failed', phases, rollout))) return [{ result: 'remark', text }];
-  const ofPhases = (['gap', 'stop'] as const).map((kind) => lostIn(phasesOf(rollout, kind)) > 0 && flaws[kind]);
-  return [{ result: 'fail', text, cause: [...ofPhases, flaws.start].filter(Boolean).join('; ') || undefined }];
+  const hit = (['gap', 'stop'] as const).filter((kind) => lostIn(phasesOf(rollout, kind)) > 0);
+  const known = [...hit, 'start' as const].flatMap((kind) => flaws[kind] ?? []);
+  if (known.length > 0) return [{ result: 'fail', text, cause: known.join('; ') }];
+  const guesses = {
+    gap: `${service} had no ready pod for a time`,
+    stop: `${service} has a preStop hook, but it may be too short, or ${service} may exit with requests in flight`,
+  };
+  return [{ result: 'fail', text, cause: hit[0] && guesses[hit[0]], waitedIn: phases }];
 }

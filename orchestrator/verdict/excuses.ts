@@ -131,8 +131,10 @@ function busyMachine({ kind, measure }: Failure, { record, machine, alerts, resu
   const { from = 0, to = from } = record.load ?? {};
   // After a fault, the fault is the likelier cause.
   const isUnprovoked = kind === 'incident' && span !== undefined && record.faults.length === 0;
+  // A full node gives each pod only the CPU that it requests, so the runner need not wait when they do.
+  const mayBeCrowded = isUnprovoked || (span !== undefined && record.kubernetes !== undefined);
   if (metric === undefined)
-    return starvation(machine, span ?? { from, to }, []) ?? (isUnprovoked && crowding(machine, span));
+    return starvation(machine, span ?? { from, to }, []) ?? (mayBeCrowded && crowding(machine, span));
   if (!/^(operations\b|dropped_iterations$)/.test(metric))
     return seconds !== undefined && machineCause(machine, { from, to }, seconds);
   // A count of k6 is excused on the same terms as the alert on that count.

@@ -61,9 +61,15 @@ export async function machineSeries(api: PromApi, window: Span, record: RunRecor
   return { waiting, others: all, hypervisor, members, fsync, timerDelay, mayIncludeNodes: isElsewhere, shortages };
 }
 
-async function shareOfMembers(api: PromApi, { from, to }: Span, { runtime }: RunRecord): Promise<readonly Point[]> {
+async function shareOfMembers(
+  api: PromApi,
+  { from, to }: Span,
+  { runtime, kubernetes }: RunRecord,
+): Promise<readonly Point[]> {
   const grid = { fromMs: from, toMs: to, stepMs: 1000 * Math.ceil((to - from) / 1e6) };
-  const [used] = await api.queryRange(`sum(rate(gameday_member_cpu_seconds_total[4s])) / ${runtime.cpus}`, grid);
+  const ofPods = 'sum(rate(container_cpu_usage_seconds_total{container!=""}[1m]))';
+  const cores = kubernetes === undefined ? 'sum(rate(gameday_member_cpu_seconds_total[4s]))' : ofPods;
+  const [used] = await api.queryRange(`${cores} / ${runtime.cpus}`, grid);
   return used?.points ?? [];
 }
 

@@ -17,6 +17,7 @@ export const kubernetes: Backend<KubernetesFlags> = {
     ...REAL_MEMBERS,
     ...each(['logs', 'freshClusters', 'faultEndpoints', 'clients', 'drop', 'delay', 'loss', 'rate'], true),
     rollouts: true,
+    deployments: 'a copy has one version of the chart: use `rollout`, or compare two with `gameday gate`',
     local: 'the load and Prometheus run in a pod of the cluster: use the processes or compose backend',
     sidecars: 'the containers of a pod stop and start together: name the node, or use the processes backend',
     parameters: true,

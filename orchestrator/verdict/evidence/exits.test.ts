@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { mayBeOnPurpose } from '../../model/exits.ts';
+import { concludeRun } from '../conclusion.ts';
 import { inputOf } from '../testing/evidence.ts';
 import { exitFindings } from './exits.ts';
 
@@ -45,4 +46,15 @@ test.each([
   ['was ended by SIGSEGV', undefined, false],
 ])('%s, with %s, may be on purpose: %s', (how, cause, expected) => {
   expect(mayBeOnPurpose({ how, cause })).toBe(expected);
+});
+
+test('a full machine excuses a liveness probe that timed out, and no other', () => {
+  const level = (share: number) => [[10_000, share] as const];
+  const judged = (isForSlowness: true | undefined, others: number) => {
+    const exits = [{ name: 'api', target: 'api', at: 20_000, how: 'was restarted', count: 1, isForSlowness }];
+    const machine = { waiting: level(0.1), others: level(others), members: level(0.1), fsync: [], timerDelay: [] };
+    const input = inputOf({ record: { exits, kubernetes: {} } } as never);
+    return concludeRun({ ...input, machine }).findings.find(({ kind }) => kind === 'exit')!.result;
+  };
+  expect([judged(true, 0.95), judged(true, 0.3), judged(undefined, 0.95)]).toEqual(['inconclusive', 'fail', 'fail']);
 });

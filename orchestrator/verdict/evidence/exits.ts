@@ -13,6 +13,8 @@ import { type EvidenceInput, missing, type RawFinding, shown } from './inputs.ts
 
 /** A member that ends this often after a recovery is in a crash loop. */
 const LOOP_ENDS = 3;
+/** How long a liveness probe fails by default until Kubernetes acts. */
+const PROBED_MS = 30_000;
 
 export function exitFindings({ record }: EvidenceInput): RawFinding[] {
   const { exits = [], members = [], scenario, casualties, breakdowns = [] } = record;
@@ -37,7 +39,8 @@ export function exitFindings({ record }: EvidenceInput): RawFinding[] {
       };
     const last = isSerious(exit.lastCause ?? '') ? `; at its last exit: ${exit.lastCause}` : '';
     const text = `${what}; ${cause}${last} (if that is expected, set \`may_exit: [${exit.target}]\` in the scenario)`;
-    return { result: scenario.examinesMembers ? 'inconclusive' : 'fail', text, ...about };
+    const measured = exit.isForSlowness && { measure: { span: { from: exit.at - PROBED_MS, to: exit.at } } };
+    return { result: scenario.examinesMembers ? 'inconclusive' : 'fail', text, ...about, ...measured };
   });
 }
 

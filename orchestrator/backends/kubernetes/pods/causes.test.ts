@@ -38,6 +38,11 @@ test('names the probe that has restarted a container, and its answer', () => {
   });
 });
 
+test('tells a probe that got no answer in time', () => {
+  const events = [event(KILLING, 130), event('Liveness probe failed: Get "/health": context deadline exceeded', 130)];
+  expect(whyEnded(PROBED, 'api', END, events).isForSlowness).toBe(true);
+});
+
 test('blames no probe that has only failed, or has killed an earlier container or another pod', () => {
   const events = [event('Liveness probe failed: refused', 130), event(KILLING, 90), event(KILLING, 130, 'b')];
   expect(whyEnded(PROBED, 'api', END, events)).toEqual({});
@@ -62,7 +67,6 @@ test('names only what the pod lacks', () => {
   expect(
     flawsOf({ ...settings, way: 'evict', pod: podWith({ readinessProbe: {}, lifecycle: { preStop: {} } }) }),
   ).toEqual({
-    stop: expect.stringContaining('has a preStop hook'),
     gap: 'api had no ready pod, and no PodDisruptionBudget prevents that',
   });
 });

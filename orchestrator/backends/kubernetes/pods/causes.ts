@@ -13,6 +13,7 @@ interface End {
 }
 
 const KILLED_BY_PROBE = /failed (liveness|startup) probe/;
+const TIMED_OUT = /deadline exceeded|timed? ?out/i;
 const LACKS_IMAGE = /ImagePull|ErrImage/;
 
 /** Returns nothing if the container has ended by itself. */
@@ -37,6 +38,7 @@ export function whyEnded(pod: Named<Pod>, name: string, end: End, events: readon
   const answer = own.findLast(({ message = '' }) => message.toLowerCase().startsWith(`${kind} probe failed:`))?.message;
   const failed = `${probeText(probe)}${where} failed ${probe.failureThreshold ?? 3} times in a row`;
   return {
+    ...(TIMED_OUT.test(answer ?? '') && { isForSlowness: true }),
     how: `was restarted by its ${kind} probe`,
     diagnosis: `the ${kind} probe ${failed}${answer ? ` (${firstLine(answer.replace(/^.*?: /, ''))})` : ''}`,
   };
@@ -73,18 +75,16 @@ export function flawsOf({ way, service, pod, strategy, isBudgeted }: Settings): 
   const unavailable = strategy?.rollingUpdate?.maxUnavailable;
   const setting =
     strategy?.type === 'Recreate' ? '`type: Recreate`' : unavailable && `\`maxUnavailable: ${unavailable}\``;
-  const ofDrain = `${service} had no ready pod, ${isBudgeted ? 'which its' : 'and no'} PodDisruptionBudget`;
+  const hasHook = containers.some(({ lifecycle }) => lifecycle?.preStop);
+  const hasProbe = containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe);
+  const ofDrain = isBudgeted ? undefined : 'no PodDisruptionBudget prevents that';
+  const ofGap = way === 'evict' ? ofDrain : setting && `its strategy has ${setting}`;
   return {
-    stop: containers.some(({ lifecycle }) => lifecycle?.preStop)
-      ? `${service} has a preStop hook, but it may be too short, or ${service} may exit with requests in flight`
-      : `${service} has no preStop hook, so it gets SIGTERM while Kubernetes still sends requests to it`,
-    start: containers.some(({ readinessProbe, startupProbe }) => readinessProbe ?? startupProbe)
-      ? undefined
-      : `${service} has no readiness probe, so it gets requests as soon as it runs`,
-    gap:
-      way === 'evict'
-        ? `${ofDrain} ${isBudgeted ? 'allows' : 'prevents that'}`
-        : `${service} had no ready pod${setting ? `, and its strategy has ${setting}` : ''}`,
+    ...(!hasHook && {
+      stop: `${service} has no preStop hook, so it gets SIGTERM while Kubernetes still sends requests to it`,
+    }),
+    ...(!hasProbe && { start: `${service} has no readiness probe, so it gets requests as soon as it runs` }),
+    ...(Boolean(ofGap) && { gap: `${service} had no ready pod, and ${ofGap}` }),
   };
 }
 
