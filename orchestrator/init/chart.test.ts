@@ -72,9 +72,9 @@ test('a command stays the way to start nodes, and no rule or dashboard is there 
 });
 
 test('a folder that mixes environments gives way to one of them', async () => {
-  const { manifest, text } = await init({ 'k8s/dev/api.yaml': WORKLOAD, 'k8s/prod/api.yaml': WORKLOAD });
-  expect(manifest).toContain("path: 'k8s/prod'");
-  expect(text).toContain('k8s/dev. --chart chooses');
+  const { manifest, text } = await init({ 'k8s/dev/api.yaml': WORKLOAD, 'k8s/staging/api.yaml': WORKLOAD });
+  expect(manifest).toContain("path: 'k8s/dev'");
+  expect(text).toContain('k8s/staging. --chart chooses');
 });
 
 test('the namespace is the one that the rules expect, unless the objects name another', async () => {
