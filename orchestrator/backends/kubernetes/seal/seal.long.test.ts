@@ -3,20 +3,23 @@
 /** A chart that would do harm, in a real cluster. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from '@jest/globals';
+import { afterEach, beforeEach, expect } from '@jest/globals';
+import { testWith } from '../../../../basics/testing/needs.ts';
 import { until } from '../../../../basics/until.ts';
 import { Kubectl } from '../kubectl.ts';
 import { ClusterPlayground, context } from '../testing/cluster.ts';
 
 const SYSTEM = ['--system', join(import.meta.dirname, 'testing/greedy/system.ts')];
 const TEST_MS = 300_000;
+/** Only there do the chart's outside hosts stand for something. */
+const testLocally = testWith('local-cluster', process.env.KUBECONFIG?.startsWith('/run/gameday-kubernetes/') === true);
 let playground: ClusterPlayground;
 beforeEach(() => {
   playground = new ClusterPlayground();
 });
 afterEach(() => playground.remove());
 
-test(
+testLocally(
   'the copy takes nothing of the cluster, and reaches only what is allowed',
   async () => {
     const { kubectl } = playground;
@@ -56,7 +59,7 @@ test(
   TEST_MS,
 );
 
-test(
+testLocally(
   'nothing of the chart starts where policies are not enforced',
   async () => {
     const namespace = `${playground.kubectl.namespace}-unenforced`;
@@ -68,7 +71,7 @@ test(
   TEST_MS,
 );
 
-test(
+testLocally(
   'an admin of one namespace is told which faults are out of reach, and leaves nothing after kill -9',
   async () => {
     const flags = [...SYSTEM, '--namespace', await playground.makeNamespace()];
