@@ -32,7 +32,7 @@ beforeAll(async () => {
   server = await serveDns(
     { port, host: '127.0.0.1' },
     {
-      resolver: { resolve } as never,
+      resolve,
       route: (name) => routeOf(name, plan, DOMAIN),
       open: async (host, _, addresses) => void seen.push(`opened ${addresses} of ${host}`),
       blocked: (from, host) => void seen.push(`blocked ${from} from ${host}`),

@@ -1,14 +1,14 @@
 /** The DNS server of the copy. No query for a blocked name leaves it. */
 
 import { createSocket } from 'node:dgram';
-import type { Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer, type Socket } from 'node:net';
 import packets, { type Answer, type OptAnswer } from 'dns-packet';
 import type { Route } from './names.ts';
 
 export interface DnsOptions {
-  readonly resolver: Pick<Resolver, 'resolve'>;
+  /** Asks the cluster's DNS, as `resolve` of `node:dns` does. */
+  resolve(name: string, type: string): Promise<unknown[]>;
   route(name: string): Route;
   /** Resolves when the pods may connect to these addresses of an allowed host, which were found under the name `asked`. */
   open(host: string, asked: string, addresses: readonly string[]): Promise<void>;
@@ -71,14 +71,10 @@ async function answer(query: Buffer, client: string, isUdp: boolean, options: Dn
 }
 
 /** Resolves with the data of the records, or with an error code. */
-async function lookUp(
-  { asks, host }: Route,
-  type: string,
-  { resolver, open }: DnsOptions,
-): Promise<unknown[] | number> {
+async function lookUp({ asks, host }: Route, type: string, { resolve, open }: DnsOptions): Promise<unknown[] | number> {
   for (const name of asks) {
     if (!RELAYED.includes(type)) return [];
-    const records = (await resolver.resolve(name, type).catch((error: NodeJS.ErrnoException) => {
+    const records = (await resolve(name, type).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOTFOUND' && error.code !== 'ENODATA') throw error;
       return error.code === 'ENODATA' ? [] : undefined;
     })) as Record<string, unknown>[] | undefined;

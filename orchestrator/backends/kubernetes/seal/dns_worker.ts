@@ -1,15 +1,16 @@
 /** The runner's thread for DNS, which answers however busy the run is. It opens the seal for the addresses of allowed names. */
 
-import { Resolver } from 'node:dns/promises';
+import { lookup, Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { hostname } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
 import { covers, placesOf } from '../../../model/allow.ts';
 import { Api } from '../pods/api.ts';
 import { serviceDomain } from '../pods/domain.ts';
 import { serveDns } from './dns.ts';
-import { routeOf, type SealPlan } from './names.ts';
+import { DNS_SERVER, routeOf, type SealPlan } from './names.ts';
 import { ALLOWED, DNS_PORT, FORBIDDEN_PORT, ruleFor } from './policies.ts';
 
 /** The cluster does not say when a changed policy is in force. */
@@ -18,6 +19,8 @@ const POLICY_MS = 1000;
 const plan = workerData as SealPlan;
 const domain = serviceDomain();
 const api = new Api();
+const resolver = new Resolver({ timeout: 1000, tries: 2 });
+const own = await lookup(hostname());
 /** The rules of the policy as JSON, each with the promise that it is in force. */
 const rules = new Map<string, Promise<void>>();
 let patched: Promise<unknown> = Promise.resolve();
@@ -27,7 +30,10 @@ await once(createServer((socket) => socket.destroy()).listen(FORBIDDEN_PORT), 'l
 await serveDns(
   { port: DNS_PORT },
   {
-    resolver: new Resolver({ timeout: 1000, tries: 2 }),
+    async resolve(name, type) {
+      if (name !== DNS_SERVER) return (await resolver.resolve(name, type)) as unknown[];
+      return type === (own.family === 6 ? 'AAAA' : 'A') ? [own.address] : [];
+    },
     route: (name) => routeOf(name, plan, domain),
     blocked: (client, host) => parentPort!.postMessage({ client, host }),
     async open(host, asked, addresses) {

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { routeOf } from './names.ts';
+import { DNS_SERVER, routeOf } from './names.ts';
 
 const DOMAIN = 'copy.svc.k8s.test';
 const plan = {
@@ -22,6 +22,7 @@ test.each([
   [`old.${DOMAIN}`, `api.${DOMAIN}`],
   [`loop.${DOMAIN}`, `loop.${DOMAIN}`],
   ['kubernetes.default.svc', 'kubernetes.default.svc.k8s.test'],
+  ['kube-dns.kube-system.svc.cluster.local', DNS_SERVER],
 ])('leads %s into the copy', (name, asked) => {
   expect(route(name)).toEqual({ asks: [asked] });
 });

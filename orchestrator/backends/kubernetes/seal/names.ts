@@ -21,6 +21,9 @@ export interface Route {
   readonly host?: string;
 }
 
+/** Stands for the runner's own address among the names to ask for. */
+export const DNS_SERVER = 'the DNS server';
+
 /**
  * A pod has only one search domain, so any name outside of it is just as the application has written it.
  * @param domain such as `gameday-1f.svc.cluster.local`
@@ -47,6 +50,8 @@ export function routeOf(name: string, plan: SealPlan, domain: string): Route {
   if (name.endsWith('.arpa')) return { asks: [name] };
   const service = inCluster(`${stem}.${namespace}`);
   if (service === inCluster('kubernetes.default')) return { asks: [service] };
+  // The configuration of nginx names its resolver.
+  if (/^(kube-dns|coredns)\.kube-system\./.test(service)) return { asks: [DNS_SERVER] };
   const host = name.replace(/^(_[^.]+\.)+/, '');
   if (covers(placesOf(plan.allow), { host }))
     return { asks: type === 'svc' || /^[^.]+\.[^.]+$/.test(name) ? [service, name] : [name], host };

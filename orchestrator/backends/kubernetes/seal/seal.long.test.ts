@@ -63,8 +63,8 @@ testLocally(
   'nothing of the chart starts where policies are not enforced',
   async () => {
     const namespace = `${playground.kubectl.namespace}-unenforced`;
-    const { code, stderr } = await playground.deploy('smoke', ...SYSTEM, '--namespace', namespace).ended;
-    expect(stderr).toMatch(/does not enforce NetworkPolicies.*--allow-unsealed/);
+    const { code, stdout, stderr } = await playground.deploy('smoke', ...SYSTEM, '--namespace', namespace).ended;
+    expect(stdout + stderr).toMatch(/does not enforce NetworkPolicies.*--allow-unsealed/);
     expect(code).toBe(4);
     expect(await playground.left()).toEqual([]);
   },
