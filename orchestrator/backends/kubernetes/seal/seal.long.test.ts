@@ -46,7 +46,7 @@ testLocally(
     const { blocked, verdict } = playground.record();
     expect(verdict!.reasons.join()).toContain('the run blocked api from reaching intranet.example');
     expect(blocked!.map(({ host }) => host).sort()).toEqual(['billing.example', 'intranet.example']);
-    const [log] = globSync(join(playground.runDirectory, 'logs/api*'));
+    const [log] = globSync(join(playground.runDirectory, 'logs/*api.log'));
     expect(readFileSync(log!, 'utf8').trim().split('\n').sort()).toEqual([
       '10.200.0.10 not reached',
       'billing.shop not reached',
