@@ -246,6 +246,11 @@ export const VARIABLES: readonly Variable[] = [
     meaning: 'Compose: the tag of the image `gameday-node`. The file `.env` sets it.',
   },
   {
+    names: ['GAMEDAY_SEAL'],
+    group: 'deployment',
+    meaning: "The runner's pod: the names that its DNS server answers. A run sets it.",
+  },
+  {
     names: ['GAMEDAY_PROCESSES', 'GAMEDAY_HOST_NODES', 'GAMEDAY_BACKING'],
     group: 'deployment',
     meaning: 'Pods: the numbers of processes, of nodes in each, and of backing servers, in the ConfigMap `gameday`.',

@@ -16,6 +16,7 @@ export function changeFindings({ record, results, load }: EvidenceInput): RawFin
   const isAsked = (name: string) => results.some(({ alert }) => alert === name);
   const byFactor = results.filter(({ stretch, stretched }) => stretch !== undefined && stretched === undefined);
   const texts = [
+    ...(record.kubernetes?.unsealed ? [`the copy was not sealed: ${record.kubernetes.unsealed}`] : []),
     ...(record.blocked ?? []).map(countText),
     ...(record.allow?.length ? [`the manifest allows ${listText(record.allow)}`] : []),
     ...lossesAmong(record.pushed?.sources ?? [], record).map(({ text }) => text),
