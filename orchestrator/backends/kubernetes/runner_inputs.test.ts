@@ -14,7 +14,7 @@ const SENT = {
     import { check } from 'gameday/checkers';
     import { Client } from '@db/driver/client';
     // import 'unused';
-    const start = ['--env-file', '.env', '../.env', '.keys/node.pem'];
+    const start = ['--env-file', '.env', '../.env', '.keys/node.pem', 'values.yaml', 'compose.yaml'];
     const { DB_USER, PATH } = process.env;`,
   'k6/load.js': `import { pick } from './pick';\nopen('users.csv'); __ENV.API_KEY;`,
   'k6/pick.js': '',
@@ -23,7 +23,15 @@ const SENT = {
   'store/node_modules/driver/lib/client.js': '',
   'store/node_modules/wire/package.json': '{"peerDependencies":{"driver":"1"}}',
 };
-const KEPT = ['.env', 'gameday/.env', 'gameday/.keys/node.pem', 'gameday/dump.sql', 'k6/other.js'];
+const KEPT = [
+  '.env',
+  'gameday/.env',
+  'gameday/.keys/node.pem',
+  'gameday/dump.sql',
+  'k6/other.js',
+  'gameday/values.yaml',
+  'gameday/compose.yaml',
+];
 
 test('the runner gets Gameday, and the files, packages and variables that the manifest and the script name, and no others', () => {
   const top = realpathSync(mkdtempSync(join(tmpdir(), 'gameday-inputs-')));
@@ -40,7 +48,7 @@ test('the runner gets Gameday, and the files, packages and variables that the ma
     const home = join(top, 'gameday');
     const loaded = {
       home,
-      manifest: { files: { rules: ['../alerts.yml'] } },
+      manifest: { files: { rules: ['../alerts.yml'] }, kubernetes: { path: 'chart', values: ['values.yaml'] } },
       scenario: { load: { scriptPath: '../k6/load.js' } },
     };
     const environment = { DB_USER: 'u', API_KEY: 'k', PATH: '/bin', CLOUD_TOKEN: 't' };
