@@ -102,3 +102,9 @@ test('an address outside the copy is never asked', () => {
   const { scrapes } = inPods([...API, serviceMonitor({ endpoints: [{ port: 'http', relabelings }] })]);
   expect([...scrapes.routes().keys()]).toEqual(['10.0.0.1:4000']);
 });
+
+test('a proxy without a monitor is not scraped if the application behind it has one', () => {
+  const { scrapes, podAt, change } = inPods([...API, serviceMonitor()]);
+  change({ pods: [podAt('10.0.0.1'), podAt('10.0.0.2', { labels: { app: 'proxy' } })], present: '10.0.0.2' });
+  expect(written(scrapes)).toEqual(['api http://10.0.0.1:8080/metrics']);
+});

@@ -7,6 +7,7 @@ import { madeUpCluster, podsOfMembers } from '../../inputs/kubernetes/monitors/m
 import { jobsOfChart, mainTarget } from '../../inputs/kubernetes/monitors/plan.ts';
 import { addressOf, seriesLabels, targetsOf } from '../../inputs/kubernetes/monitors/targets.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
+import { isApplication } from '../../inputs/kubernetes/roles.ts';
 import type { ScrapedPods, TargetGroup } from '../../members/scraping.ts';
 import type { Cluster } from '../../members/types.ts';
 import type { KubernetesObject, Labels } from '../../model/kubernetes.ts';
@@ -83,7 +84,9 @@ export function targetsOfPods(cluster: Cluster, manifest: SystemManifest, pods: 
       `${labels.__address__}:`.startsWith(`${addressOf(pod)}:`),
     );
     const byPosition = Map.groupBy(found, ({ pod }) => pods.positionOf(pod));
-    unmonitored ??= cluster.nodes.map(({ index }) => index).filter((index) => !byPosition.has(index));
+    // A node in front of a monitored application may pass on that one's page, whose series would then count twice.
+    const nodes = found.some(({ pod }) => isApplication(pod)) ? [] : cluster.nodes;
+    unmonitored ??= nodes.map(({ index }) => index).filter((index) => !byPosition.has(index));
     const ofMonitors = [...byPosition].flatMap(([position, own]) => {
       const main = mainTarget(own, manifest.metrics?.path);
       return own.map((each) => ({ job: each.job, labels: each.labels, position, isMain: each === main }));
