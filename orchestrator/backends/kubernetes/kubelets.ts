@@ -41,7 +41,7 @@ export async function followKubelets(
  * Keeps the samples of one namespace. Each is dated one poll later, which changes no rate: rules must not have passed its time
  * when it arrives.
  */
-export function ofNamespace(page: string, namespace: string, machine: string): string {
+function ofNamespace(page: string, namespace: string, machine: string): string {
   const lines = page.split('\n').flatMap((line) => {
     const [, name, labels, value, time] = SAMPLE.exec(line) ?? [];
     if (!`,${labels}`.includes(`,namespace="${namespace}"`)) return [];

@@ -17,7 +17,7 @@ test.each([
     [...API, serviceMonitor(selecting({ app: 'backend' }))],
   ],
   [
-    'it selects app=api, which no Service has. The Service api has no labels: give it those',
+    'it selects app=api, which no Service has. The Service api lacks app: add the label',
     [deployment('api'), service('api', {}, {}), serviceMonitor()],
   ],
   [

@@ -106,15 +106,19 @@ function wrongLabels(monitor: Monitor, candidates: readonly Chosen[], around: Su
     ({ key, operator, values }) => `${key} ${operator} ${values ?? ''}`,
   );
   const wanted = [...pairs(selector.matchLabels), ...(expressions ?? [])].join(', ').trim();
-  const own = pairs(nearest.metadata.labels, selector.matchLabels).join(', ');
-  const fix = own === '' ? 'has no labels: give it those' : `has ${own}: select that`;
   const noun = nearest.kind === 'Pod' ? 'pod' : 'Service';
-  const mended = meantFor(nearest);
-  return {
-    cause: `it selects ${wanted}, which no ${noun} has. ${nameOf(nearest, 'The')} ${fix}`,
-    isDead: true,
-    mended,
-  };
+  const cause = `it selects ${wanted}, which no ${noun} has. ${adviceFor(nearest, selector.matchLabels)}`;
+  return { cause, isDead: true, mended: meantFor(nearest) };
+}
+
+/** Says how the nearest object differs from a selector. */
+function adviceFor(nearest: Chosen, wanted: Labels | undefined): string {
+  const labels = nearest.metadata.labels ?? {};
+  const differing = Object.keys(wanted ?? {}).filter((key) => labels[key] !== wanted![key]);
+  const own = differing.filter((key) => key in labels).map((key) => `${key}=${labels[key]}`);
+  const fix =
+    own.length > 0 ? `has ${own.join(', ')}: select that` : `lacks ${listText(differing) || 'that'}: add the label`;
+  return `${nameOf(nearest, 'The')} ${fix}`;
 }
 
 function wrongNamespace(monitor: Monitor, meant: Chosen, around: Surroundings): Mistake {
@@ -135,8 +139,7 @@ function emptyService(service: Named<Service>, { pods, rendered }: Surroundings)
   const labels = nearest?.metadata.labels ?? {};
   const shared = Object.keys(wanted).filter((key) => key in labels);
   if (shared.length === 0 || isOperated({ matchLabels: wanted }, rendered)) return undefined;
-  const own = pairs(labels, wanted).join(', ');
-  const cause = `${nameOf(service)} selects ${pairs(wanted).join(', ')}, which no pod has. ${nameOf(nearest!, 'The')} has ${own}: select that`;
+  const cause = `${nameOf(service)} selects ${pairs(wanted).join(', ')}, which no pod has. ${adviceFor(nearest!, wanted)}`;
   // A pod may get a label while it runs, such as that of its role.
   return { cause, isDead: shared.some((key) => labels[key] !== wanted[key]) };
 }
@@ -173,11 +176,8 @@ function nearestTo<T extends Chosen>(wanted: Labels | undefined, candidates: rea
   return candidates.toSorted((a, b) => shared(b) - shared(a))[0];
 }
 
-/** Returns `key=value` for the labels that `like` has too, or for all if it has none of them. */
-function pairs(labels: Labels | undefined, like?: Labels): string[] {
-  const all = Object.entries(labels ?? {});
-  const shared = all.filter(([key]) => like?.[key] !== undefined);
-  return (shared.length > 0 ? shared : all).map(([key, value]) => `${key}=${value}`);
+function pairs(labels: Labels | undefined): string[] {
+  return Object.entries(labels ?? {}).map(([key, value]) => `${key}=${value}`);
 }
 
 function nameOf({ kind, metadata }: Chosen, article = 'the'): string {
