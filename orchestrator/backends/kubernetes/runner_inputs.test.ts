@@ -14,7 +14,7 @@ const SENT = {
     import { check } from 'gameday/checkers';
     import { Client } from '@db/driver/client';
     // import 'unused';
-    const start = ['--env-file', '.env', '../.env', '.keys/node.pem', 'values.yaml', 'compose.yaml'];
+    const start = ['--env-file', '.env', '../.env', '.keys/node.pem', 'values.yaml'];
     const { DB_USER, PATH } = process.env;`,
   'k6/load.js': `import { pick } from './pick';\nopen('users.csv'); __ENV.API_KEY;`,
   'k6/pick.js': '',
@@ -30,7 +30,6 @@ const KEPT = [
   'gameday/dump.sql',
   'k6/other.js',
   'gameday/values.yaml',
-  'gameday/compose.yaml',
 ];
 
 test('the runner gets Gameday, and the files, packages and variables that the manifest and the script name, and no others', () => {

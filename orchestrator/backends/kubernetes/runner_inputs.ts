@@ -30,7 +30,6 @@ const ENDINGS = ['', '.js', '.ts', '.mjs', '.cjs', '.json', '/index.js', '/index
 const FILE_NAME = /(?:^|["']|\}\/?)([\p{L}\w ./@-]*\.\w+)(?:["']|$)/gu;
 /** An absolute path, or a hidden file such as `.env`, which a manifest may name only to start processes or containers. */
 const NOT_SENT = /^\/|(^|\/)\.[^./]/;
-const COMPOSE_FILE = /compose[^/]*\.ya?ml$/;
 /** These describe this machine, and would mislead the runner's programs. */
 const OF_MACHINE = /^(PATH|HOME|PWD|TMPDIR|NODE_OPTIONS|KUBECONFIG|\w+_PROXY)$/i;
 
@@ -63,12 +62,10 @@ export class RunnerInputs {
     this.#addMatches(home, OF_HOME);
     const ofScript = new Set(this.files);
     this.#followModule(manifestFile);
-    // The manifest names the files from which the system is deployed. The runner does not read them, and they may hold secrets.
+    // The runner does not read the files from which the chart is rendered, and they may hold secrets.
     const { path = [], values = [] } = manifest.kubernetes ?? {};
-    const ofChart = [path, values].flat().map((name) => resolve(home, name));
-    for (const file of this.quoted.difference(ofScript))
-      if (ofChart.includes(file) || COMPOSE_FILE.test(file))
-        for (const set of [this.files, this.quoted]) set.delete(file);
+    const ofChart = new Set([path, values].flat().map((name) => resolve(home, name)));
+    for (const file of ofChart.difference(ofScript)) for (const set of [this.files, this.quoted]) set.delete(file);
   }
 
   #addGameday(root: string): void {
