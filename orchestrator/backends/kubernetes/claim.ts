@@ -53,17 +53,6 @@ export async function isNewNamespace(kubectl: Kubectl, signal: AbortSignal): Pro
   }
 }
 
-/** A warning for each namespace that another run has created. Empty if namespaces may not be listed. */
-export async function otherRuns(kubectl: Kubectl, signal: AbortSignal): Promise<string[]> {
-  const found = await kubectl.list(['namespaces', `--selector=${RUN_LABEL}`], { signal }).catch(() => []);
-  return found
-    .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-    .map(
-      ({ metadata: { name, annotations } }) =>
-        `the run ${annotations?.[RUN_ID]} is in this cluster, too. If it was killed, remove it: ${command(kubectl, `delete namespace ${name}`)}`,
-    );
-}
-
 export class Claim {
   readonly #kubectl: Kubectl;
   readonly #options: ClaimOptions;

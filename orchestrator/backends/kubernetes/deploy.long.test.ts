@@ -10,8 +10,8 @@ import { parseAllDocuments } from 'yaml';
 import { testWith } from '../../../basics/testing/needs.ts';
 import { FAULT_KINDS } from '../../model/fault_kinds.ts';
 import { root } from '../../testing/cli.ts';
+import { isNetworkChaos, networkChaos } from './experiment/network_chaos.ts';
 import { listOf } from './kubectl.ts';
-import { isNetworkChaos, networkChaos } from './network_chaos.ts';
 import { ClusterPlayground, context } from './testing/cluster.ts';
 
 const folder = join(root, 'deploy/kubernetes');

@@ -19,7 +19,7 @@ const TIMEOUT_MS = 120_000;
 
 export class Kubectl {
   readonly binary: string;
-  /** Undefined inside of a pod, where the service account is used. */
+  /** Undefined until the user has named one. */
   readonly context: string | undefined;
   readonly namespace: string;
 
@@ -55,8 +55,8 @@ export class Kubectl {
   }
 
   #arguments(words: readonly string[]): string[] {
-    const context = this.context === undefined ? [] : [`--context=${this.context}`];
-    return [...context, `--namespace=${this.namespace}`, ...words];
+    // Without this flag, kubectl would use the current context.
+    return [`--context=${this.context ?? 'no context'}`, `--namespace=${this.namespace}`, ...words];
   }
 
   /** Resolves with kubectl's stdout. Throws KUBERNETES, or the reason of the signal. */
@@ -96,10 +96,6 @@ export class Kubectl {
   /** Creates the objects in the given order. Never changes an object that exists. */
   async create(items: readonly object[], options?: CallOptions): Promise<void> {
     await this.run(['create', '--filename=-'], { ...options, input: listOf(items) });
-  }
-
-  async patch(kind: string, name: string, patch: object): Promise<string> {
-    return this.run(['patch', kind, name, '--type=merge', `--patch=${JSON.stringify(patch)}`, '--output=json']);
   }
 }
 

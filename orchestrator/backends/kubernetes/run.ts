@@ -20,7 +20,7 @@ import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
 import type { Source, Visit } from '../../run/index.ts';
 import { requireRights } from './access.ts';
-import { Claim, command, isNewNamespace, otherRuns } from './claim.ts';
+import { Claim, command, isNewNamespace } from './claim.ts';
 import { adopt, type Copy } from './copy/objects.ts';
 import { fitStorage } from './copy/storage.ts';
 import { type DeploymentOptions, deploy } from './deployment.ts';
@@ -128,7 +128,7 @@ class KubernetesRun {
     const journal = this.#journal;
     const { signal, emit, loaded } = this.#options;
     journal.update({ scenario: { ...journal.record.scenario, inPods: true } });
-    const claim = await this.#check(visit);
+    const claim = await this.#check();
     if (hasNetworkFaults(loaded.scenario)) this.#filters = await obtainFilters(this.#kubectl, this.#options);
     const { context, version } = this.#destination;
     const { namespace } = this.#kubectl;
@@ -164,7 +164,7 @@ class KubernetesRun {
   }
 
   /** Checks the cluster, the rights and the namespace. Creates nothing. */
-  async #check(visit: Visit | undefined): Promise<Claim> {
+  async #check(): Promise<Claim> {
     const { signal, emit } = this.#options;
     const kubectl = this.#kubectl;
     emit(progress('checking the cluster', true));
@@ -179,7 +179,7 @@ class KubernetesRun {
     const claim = new Claim(kubectl, { runId: this.#journal.record.id, mark: this.#mark, objects, isNew });
     await claim.requireFit(signal);
     const classes = await kubectl.list<Named<StorageClass>>(['storageclasses'], { signal }).catch(() => undefined);
-    warnings.push(...fitStorage(objects, classes), ...(visit ? [] : await otherRuns(kubectl, signal)));
+    warnings.push(...fitStorage(objects, classes));
     for (const message of warnings) emit({ type: 'warning', message });
     return claim;
   }

@@ -11,8 +11,8 @@ import { membersOf } from '../../../model/groups.ts';
 import { injectionName, plannedInjections } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';
 import { podsOf, sizeOf } from '../layout.ts';
-import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from '../network_chaos.ts';
 import { ROLE_LABEL } from '../types.ts';
+import { CHAOS_MESH, isNetworkChaos, networkChaos, selection } from './network_chaos.ts';
 import type { TestRunOptions } from './test_run.ts';
 
 /** The workflow targets the same pods as a run with this `seed`. */

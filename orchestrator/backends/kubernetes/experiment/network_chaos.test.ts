@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
-import { linksOf } from '../../faults/network/links.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
+import { linksOf } from '../../../faults/network/links.ts';
+import type { FaultParameters } from '../../../model/scenario.ts';
 import { type NetworkChaosKind, networkChaos } from './network_chaos.ts';
 
 type Selected = { selector: { pods: { n: string[] } } };

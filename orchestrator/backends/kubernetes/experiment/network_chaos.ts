@@ -1,8 +1,8 @@
 /** A rule on links as NetworkChaos of Chaos Mesh. */
 
-import type { LinkRule } from '../../members/network.ts';
-import type { FaultKind } from '../../model/fault_kinds.ts';
-import type { FaultParameters } from '../../model/scenario.ts';
+import type { LinkRule } from '../../../members/network.ts';
+import type { FaultKind } from '../../../model/fault_kinds.ts';
+import type { FaultParameters } from '../../../model/scenario.ts';
 
 export const CHAOS_MESH = 'chaos-mesh.org';
 
