@@ -25,10 +25,21 @@ export function objectsIn(text: string, source: string): SourcedObject[] {
   return documents.flatMap((document) => {
     const [error] = document.errors;
     if (error === undefined)
-      return itemsOf(document.toJS({ maxAliasCount: 10_000 })).map((object) => ({ object, source }));
+      return itemsOf(withoutNulls(document.toJS({ maxAliasCount: 10_000 }))).map((object) => ({ object, source }));
     if (!/^["\s]*apiVersion"?:/m.test(text)) return [];
     throw new GamedayError('USAGE', `${source} is not valid YAML: ${error.message.split('\n')[0]!.replace(/:$/, '')}`);
   });
+}
+
+/** Helm leaves a null for an empty value. To Kubernetes that is an absent field, an empty text or an empty object. */
+function withoutNulls(value: unknown, parent = ''): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).flatMap(([key, own]) => {
+    if (own !== null) return [[key, withoutNulls(own, key)] as const];
+    if (/^(data|stringData|binaryData|args|command)$/.test(parent)) return [[key, ''] as const];
+    return key === 'emptyDir' || (key === 'podSelector' && parent === 'spec') ? [[key, {}] as const] : [];
+  });
+  return Array.isArray(value) ? entries.map(([, item]) => item) : Object.fromEntries(entries);
 }
 
 function itemsOf(value: unknown): KubernetesObject[] {

@@ -45,6 +45,23 @@ describe('plain manifests', () => {
     expect((await render({ 'x.yaml': text })).objects).toMatchObject([{ spec: [420, true, '2024-01-02', '12:30'] }]);
   });
 
+  test('have no null, which Helm leaves for an empty value', async () => {
+    const { objects } = await render({
+      'a.json': object('Secret', 'a', { data: { key: null }, stringData: { other: null } }),
+      'b.json': object('Pod', 'b', {
+        spec: { containers: [{ env: null, args: [null] }], volumes: [{ emptyDir: null }] },
+      }),
+      'c.json': object('NetworkPolicy', 'c', {
+        spec: { podSelector: null, ingress: [{ from: [{ podSelector: null }, null] }] },
+      }),
+    });
+    expect(objects).toEqual([
+      object('Secret', 'a', { data: { key: '' }, stringData: { other: '' } }),
+      object('Pod', 'b', { spec: { containers: [{ args: [''] }], volumes: [{ emptyDir: {} }] } }),
+      object('NetworkPolicy', 'c', { spec: { podSelector: {}, ingress: [{ from: [{}] }] } }),
+    ]);
+  });
+
   test('are refused with the name of a broken one', async () => {
     await expect(render({ 'api.yaml': 'apiVersion: v1\nkind: [' })).rejects.toThrow(/api\.yaml is not valid YAML/);
   });

@@ -14,8 +14,8 @@ export function learnObjects(objects: readonly WithData[]): void {
   knownSecrets().keepReadable(objects.map(({ metadata }) => metadata.name));
   for (const object of objects) knownSecrets().learnData(object);
   for (const { data, stringData } of objects.filter(({ kind }) => kind === 'Secret')) {
-    for (const [name, text] of Object.entries(stringData ?? {})) learnFileText(name, text, true);
+    for (const [name, text] of Object.entries(stringData ?? {})) learnFileText(name, String(text), true);
     for (const [name, encoded] of Object.entries(data ?? {}))
-      learnFileText(name, Buffer.from(encoded, 'base64').toString(), true);
+      learnFileText(name, Buffer.from(String(encoded), 'base64').toString(), true);
   }
 }
