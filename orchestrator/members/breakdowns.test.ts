@@ -308,6 +308,14 @@ describe('a container', () => {
     expect(await found).toEqual(expected);
   });
 
+  test('that may exit is watched for as long as its supervisor pauses', async () => {
+    let count = 1;
+    setTimeout(() => (count = 4), 300);
+    const exits = () => [{ ...exit, count }];
+    const pod = { ...container, more: { ...container.more, restartPauseMsMax: 60_000 } };
+    expect(await kinds([pod], [CUT], { exits, mayExit: () => true })).toEqual(['no start']);
+  });
+
   test.each([
     [1, 'excused'],
     [132, 'crash'],

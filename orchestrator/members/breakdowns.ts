@@ -19,7 +19,9 @@ export type Examined = Pick<
   ClusterNode,
   'index' | 'name' | 'state' | 'exitStatus' | 'logTail' | 'readiness' | 'start'
 > &
-  Partial<Pick<ClusterNode, 'label' | 'isSupervised' | 'hasFinished' | 'isOutside' | 'processIds'>>;
+  Partial<
+    Pick<ClusterNode, 'label' | 'isSupervised' | 'restartPauseMsMax' | 'hasFinished' | 'isOutside' | 'processIds'>
+  >;
 
 export interface Examination {
   readonly members: readonly Examined[];
@@ -175,7 +177,9 @@ async function supervise(
       unready.some(([each]) => each === member);
     const isLate = performance.now() - began >= limitMs && (isCertain() || !ended.some(isStarting));
     const isOver = unready.length === 0 || isLate;
-    const isWaiting = ended.some(awaitsStart) && performance.now() - began < patienceMs;
+    // A supervisor's long pauses are sat out only if the verdict depends on its next starts.
+    const waitMs = ({ member }: Ended) => patienceMs + (isCertain() ? 0 : (member!.restartPauseMsMax ?? 0));
+    const isWaiting = ended.some((each) => awaitsStart(each) && performance.now() - began < waitMs(each));
     if (isOver && !isWaiting && !ended.some(mayStart)) return new Map(unready);
     await delay(POLL_MS, undefined, { signal });
   }

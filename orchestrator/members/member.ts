@@ -182,6 +182,8 @@ export interface Supervisor {
   readonly noun: string;
   /** Whether it starts the member again after its last end, if that was its own. */
   restarts(): boolean;
+  /** Its longest pause before such a start, if that takes minutes. */
+  readonly pauseMsMax?: number;
   /** Asks whether the member is down after an end of its own, and will not be started again. */
   hasLeftDown?(): Promise<boolean>;
   /** The time of the first start, in epoch milliseconds. */

@@ -129,6 +129,10 @@ export class ClusterNode<M extends Member = Member> {
     return this.member.supervisor?.restarts() ?? false;
   }
 
+  get restartPauseMsMax(): number {
+    return this.member.supervisor?.pauseMsMax ?? 0;
+  }
+
   /** Whether it has ended and may do so, as a migration does. */
   get hasFinished(): boolean {
     return this.member.supervisor?.hasFinished?.() ?? false;

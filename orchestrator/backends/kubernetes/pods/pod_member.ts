@@ -39,8 +39,10 @@ export interface PodMemberOptions extends Slot {
 const OWN_ENDS = ['Completed', 'Error', 'OOMKilled'];
 const KILLED = 137;
 const END_MS_MAX = 60_000;
-/** A volume may have to move to another machine, and the kubelet may wait five minutes before a restart. */
-const START_MS_MAX = 420_000;
+/** The kubelet's longest wait before a restart. */
+const BACK_OFF_MS_MAX = 300_000;
+/** A volume may have to move to another machine, too. */
+const START_MS_MAX = BACK_OFF_MS_MAX + 120_000;
 /** The kubelet cannot start this image, and asks no registry for it, since a name must have no capitals. */
 export const HELD_IMAGE = 'gameday/KILLED';
 
@@ -99,7 +101,7 @@ export class PodMember implements Member {
   get supervisor(): Supervisor {
     const ms = 1000 * (this.pod?.spec?.terminationGracePeriodSeconds ?? 0);
     const stopTimeout = this.#options.hasStopTimeout ? undefined : { ms, setting: '`terminationGracePeriodSeconds`' };
-    return { noun: 'pod', restarts: () => true, startedAt: this.#startedAt, stopTimeout };
+    return { noun: 'pod', restarts: () => true, pauseMsMax: BACK_OFF_MS_MAX, startedAt: this.#startedAt, stopTimeout };
   }
 
   get health(): Member['health'] {
