@@ -49,7 +49,8 @@ export function processFaults(
     const effect = effectOn(strike, 'stayed stopped');
     return async () => {
       await heal();
-      strike.note({ effect });
+      const deviation = strike.nodes.find(({ member }) => member.endOfPause)?.member.endOfPause;
+      strike.note(deviation === undefined ? { effect } : { effect: effectOn(strike, 'stopped'), deviation });
     };
   };
   const restart = async (strike: Strike, whileDown?: (node: ClusterNode) => unknown) => {

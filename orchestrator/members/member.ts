@@ -50,6 +50,8 @@ export interface Member extends Capabilities {
   readiness?(client: Pick<NodeClient, 'readiness' | 'listens'>, needsReason: boolean): Promise<true | string>;
   /** Set if the backend has a readiness check for it: the result that the backend follows anyway, or else `unknown`. */
   readonly health?: 'healthy' | 'unhealthy' | 'unknown' | undefined;
+  /** Says what has ended its last pause before the heal, if its supervisor may do that. */
+  readonly endOfPause?: string | undefined;
   /** Takes the place of the manifest's probe. */
   readonly serves?: NodeClient['serves'] | undefined;
 }

@@ -1,6 +1,6 @@
 /** Kubernetes objects, and the questions that several rooms ask about them. */
 
-import type { Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import type { Container, Pod, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import type { LabelSelector, ObjectMeta } from 'kubernetes-types/meta/v1.d.ts';
 
 export type Labels = Record<string, string>;
@@ -62,4 +62,9 @@ export function quantityOf(quantity: string | number): number {
   const [, number = quantity, prefix = '', binary] = /^(.*\d)([a-zA-Z])(i?)$/.exec(String(quantity)) ?? [];
   const power = SCALES[prefix] ?? 0;
   return binary ? Number(number) * 1024 ** power : Number(power === 0 ? number : `${number}e${3 * power}`);
+}
+
+export function mainContainer({ metadata, spec: { containers } }: PodTemplate): Container {
+  const name = metadata?.annotations?.['kubectl.kubernetes.io/default-container'];
+  return containers.find((each) => each.name === name) ?? containers[0]!;
 }

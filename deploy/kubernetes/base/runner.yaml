@@ -41,6 +41,7 @@ kind: Role
 metadata: { name: gameday-runner }
 rules:
   - { apiGroups: [""], resources: [pods], verbs: [get, list, watch, patch, delete] }
+  - { apiGroups: [batch], resources: [cronjobs], verbs: [deletecollection] }
   - { apiGroups: [""], resources: [pods/log], verbs: [get] }
   - { apiGroups: [""], resources: [pods/exec], verbs: [create, get] }
   - { apiGroups: [""], resources: [services, events], verbs: [list, watch] }

@@ -110,7 +110,7 @@ export async function requireRights(
   const grantsOf = (role: Role | undefined) => (role?.rules ?? []).flatMap(rightsOf);
   const needed = [
     ...each(['create', 'get', 'list', 'delete'], makesNamespace ? ['namespaces'] : []),
-    ...each(['create', 'get', 'list', 'patch', 'delete'], objects.map(resourceOf)),
+    ...each(['create', 'get', 'list', 'delete'], objects.map(resourceOf)),
     ...each(['create', 'get', 'list', 'delete'], ['configmaps']),
     ...each(['list', 'delete'], ['persistentvolumeclaims']),
     ...each(['list'], ['events']),

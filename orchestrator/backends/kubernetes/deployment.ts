@@ -1,10 +1,12 @@
 /** Creates the objects of a copy stage by stage, and waits until its pods are ready. */
 
 import { writeFileSync } from 'node:fs';
+import type { Job } from 'kubernetes-types/batch/v1.d.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { KubernetesObject } from '../../model/kubernetes.ts';
+import { titleOf } from './copy/kinds.ts';
 import { type Kubectl, listOf } from './kubectl.ts';
 import { podCount } from './objects.ts';
 import { refusal } from './obstacles.ts';
@@ -15,6 +17,8 @@ export interface DeploymentOptions extends Omit<RolloutOptions, 'pods' | 'jobs'>
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
   readonly operated?: readonly string[] | undefined;
+  /** See `Copy`. */
+  readonly hasWaves?: boolean;
   /** Gets the pods' output if they do not get ready. */
   readonly logFile: string;
 }
@@ -33,17 +37,18 @@ export async function deploy(
 ): Promise<void> {
   const { signal, mark, logFile, operated } = options;
   try {
+    const made: KubernetesObject[] = [];
     for (const stage of stages.filter((objects) => objects.length > 0)) {
-      await apply(kubectl, stage, signal);
+      await create(kubectl, stage, made, signal);
+      made.push(...stage);
       const jobs = stage.filter(isJob);
-      const isHook = jobs.length > 0 && podCount(stage, operated) === 0 && stage !== stages.at(-1);
-      if (isHook) await untilReady(kubectl, { ...options, pods: 0, jobs });
+      const pods = options.isRunner ? 1 : podCount(made, operated);
+      if (options.isRunner) await untilReady(kubectl, { ...options, pods, jobs: [] });
+      else if (options.hasWaves || made.length === stages.flat().length)
+        await untilReady(kubectl, { ...options, pods, jobs: made.filter(isJob) });
+      else if (jobs.length > 0 && podCount(stage, operated) === 0)
+        await untilReady(kubectl, { ...options, pods: 0, jobs });
     }
-    const all = stages.flat();
-    const wanted = options.isRunner
-      ? { pods: 1, jobs: [] }
-      : { pods: podCount(all, operated), jobs: all.filter(isJob) };
-    await untilReady(kubectl, { ...options, ...wanted });
   } catch (error) {
     // Save the logs now, since the pods are about to be removed.
     const words = ['logs', `--selector=${RUN_LABEL}=${mark}`, '--all-containers', '--prefix', '--tail=100'];
@@ -53,16 +58,22 @@ export async function deploy(
   }
 }
 
-/** A hook may have the name of an object of a later stage, which then replaces it. */
-async function apply(kubectl: Kubectl, objects: readonly KubernetesObject[], signal: AbortSignal): Promise<void> {
-  // Helm does not refuse an unknown field either.
-  const words = ['apply', '--server-side', '--force-conflicts', '--validate=warn', '--filename=-'];
-  await kubectl.run(words, { input: listOf(objects), signal }).catch((error: unknown) => {
-    const obstacle = refusal(messageOf(error));
-    throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));
-  });
+/** A hook may have the name of an object of a later stage, which then replaces it. So does a chart's own default account. */
+async function create(
+  kubectl: Kubectl,
+  objects: readonly KubernetesObject[],
+  made: readonly KubernetesObject[],
+  signal: AbortSignal,
+) {
+  const existing = new Set(['ServiceAccount default', ...made.map(titleOf)]);
+  // Helm 3 accepts an unknown field and a repeated variable, too, which `apply --server-side` would refuse.
+  for (const [verb, some] of Map.groupBy(objects, (object) => (existing.has(titleOf(object)) ? 'replace' : 'create')))
+    await kubectl.run([verb, '--validate=warn', '--filename=-'], { input: listOf(some), signal }).catch((error) => {
+      const obstacle = refusal(messageOf(error));
+      throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));
+    });
 }
 
 function isJob(object: KubernetesObject): boolean {
-  return object.kind === 'Job' || (object.kind === 'Pod' && podCount([object]) === 0);
+  return object.kind === 'Job' ? !(object as Job).spec?.suspend : object.kind === 'Pod' && podCount([object]) === 0;
 }

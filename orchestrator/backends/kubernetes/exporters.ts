@@ -12,7 +12,7 @@ import {
   sendsOnlyTraces,
 } from '../../inputs/telemetry/variables.ts';
 import { groupsOf } from '../../model/groups.ts';
-import { type KubernetesObject, type PodTemplate, templateOf } from '../../model/kubernetes.ts';
+import { type KubernetesObject, type Labels, type PodTemplate, selects, templateOf } from '../../model/kubernetes.ts';
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { leadCollectorCommand } from '../collector_command.ts';
 import { ROLE_LABEL, RUNNER } from './types.ts';
@@ -26,7 +26,7 @@ const UNKNOWN = 'unknown';
 interface Other extends KubernetesObject {
   data?: Record<string, string>;
   stringData?: Record<string, string>;
-  spec?: { selector?: object; ports?: object[] };
+  spec?: { selector?: Labels; ports?: object[] };
 }
 
 export interface LedPods {
@@ -64,7 +64,7 @@ export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
       // The metrics of such an SDK go to its own pod, as at home.
       (address === DEFAULT_ENDPOINT && sendsOnlyTraces(environment)) ||
       withCollector.some((other) =>
-        isLoopbackName(address.host) ? other === pod : selects(serviceAt(address.host, objects), other),
+        isLoopbackName(address.host) ? other === pod : leadsTo(serviceAt(address.host, objects), other),
       );
     const led: LedVariables = collector ?? leadVariables(environment, { intake: INTAKE, stays });
     const kept = (container.env ?? []).filter(({ name }) => !(name in led.variables) && !led.unset?.includes(name));
@@ -99,9 +99,8 @@ function serviceAt(host: string, objects: readonly Other[]): Other | undefined {
   return objects.find(({ kind, metadata, spec }) => kind === 'Service' && metadata.name === name && spec?.selector);
 }
 
-function selects(service: Other | undefined, { metadata }: PodTemplate): boolean {
-  const wanted = Object.entries(service?.spec?.selector ?? {});
-  return wanted.length > 0 && wanted.every(([name, value]) => metadata?.labels?.[name] === value);
+function leadsTo(service: Other | undefined, { metadata }: PodTemplate): boolean {
+  return service !== undefined && selects({ matchLabels: service.spec!.selector! }, metadata?.labels);
 }
 
 function dataOf(objects: readonly Other[], configMap?: string, secret?: string): Record<string, string> {

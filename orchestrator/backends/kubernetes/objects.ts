@@ -5,7 +5,7 @@ import { plannedOperations } from '../../../loadtests/profiles.ts';
 import { workloadsOf } from '../../inputs/kubernetes/workloads.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { GamedayError } from '../../model/error.ts';
-import { type KubernetesObject, named, templateOf } from '../../model/kubernetes.ts';
+import { type KubernetesObject, named, quantityOf, templateOf } from '../../model/kubernetes.ts';
 import type { LoadPlan } from '../../model/scenario.ts';
 import { type Copy, copyOf } from './copy/objects.ts';
 import { setSizes, sizeOf, sizeVariables } from './layout.ts';
@@ -81,9 +81,7 @@ function operationsOf({ own, clients, closed, profile, ratePerSecond, durationMs
 }
 
 function enlarge(requests: Record<string, string>, bytes: number): void {
-  const [, amount, prefix = '', binary] = /^([\d.]+)([kKMGTP])?(i)?$/.exec(requests.storage!) ?? [];
-  const has = Number(amount) * (binary ? 1024 : 1000) ** ' KMGTP'.indexOf(prefix.toUpperCase());
-  if (bytes > has) requests.storage = `${Math.ceil(bytes / 2 ** 30)}Gi`;
+  if (bytes > quantityOf(requests.storage!)) requests.storage = `${Math.ceil(bytes / 2 ** 30)}Gi`;
 }
 
 function setVariables(objects: KubernetesObject[], kind: string, field: string, variables: object): void {

@@ -42,7 +42,7 @@ test.each([
   [waiting('ImagePullBackOff', 'Back-off pulling image'), 'the image r/gameday:1 cannot be pulled', true],
   [waiting('ErrImagePull', 'pull QPS exceeded'), 'is retrying', false],
   [
-    container({ restartCount: 2, lastState: { terminated: { exitCode: 137, reason: 'OOMKilled' } } }),
+    container({ restartCount: 3, lastState: { terminated: { exitCode: 137, reason: 'OOMKilled' } } }),
     'exits during startup',
     true,
   ],
@@ -59,13 +59,14 @@ test('a node that ended once, or is ready by now, is no obstacle', () => {
 });
 
 test('a container that exits is given time until it has started after all that it may need', () => {
-  const crashed = (startedAt: string) =>
-    pod('api', container({ restartCount: 3, lastState: { terminated: { exitCode: 1, startedAt } } }));
+  const crashed = (startedAt: string, state = {}) =>
+    pod('api', container({ restartCount: 3, state, lastState: { terminated: { exitCode: 1, startedAt } } }));
   const ready = pod('db', { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: '2026-01-02' }] });
   const isFinal = (...pods: never[]) => obstaclesOf(pods, [])[0]!.isFinal;
   expect(isFinal(crashed('2026-01-03'), pod('db', {}))).toBe(false);
   expect(isFinal(crashed('2026-01-01'), ready)).toBe(false);
   expect(isFinal(crashed('2026-01-03'), ready)).toBe(true);
+  expect(isFinal(crashed('2026-01-03', { running: {} }), ready)).toBe(false);
 });
 
 test('a quota is final, and an autoscaler that gets no machine may yet get one', () => {

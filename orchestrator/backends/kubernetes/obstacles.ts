@@ -24,7 +24,7 @@ export interface Obstacle {
  * The restarts after which a container counts as broken. It may exit because it started before a service that it needs, so it
  * gets more of them while other pods are still starting. The kubelet takes about five minutes for the larger number.
  */
-const RESTARTS_MAX = { alone: 2, besideOthers: 6 };
+const RESTARTS_MAX = { alone: 3, besideOthers: 6 };
 const REGISTRY_BUSY =
   /QPS exceeded|toomanyrequests|Too Many Requests|Service Unavailable|Bad Gateway|connection reset|unexpected EOF/i;
 
@@ -177,7 +177,9 @@ function exitObstacle({ metadata, spec, status }: Named<Pod>, container: Contain
   // A Job decides by itself when to give up, and an init container ends by design.
   if (ending === undefined || container.ready || (spec!.restartPolicy !== 'Always' && metadata.ownerReferences)) return;
   if (restartCount < RESTARTS_MAX.alone && status!.phase !== 'Failed') return undefined;
-  const hadItsChance = Date.parse(ending.startedAt ?? '') >= settledAt || ending.reason === 'OOMKilled';
+  const wasLast = Date.parse(ending.startedAt ?? '') >= settledAt || ending.reason === 'OOMKilled';
+  // The start that is under way may succeed.
+  const hadItsChance = wasLast && container.state?.running === undefined;
   return {
     text: `a container of ${image} exits during startup: see logs/pods.log of the run`,
     detail: `${metadata.name} ${endingText(ending)}`,

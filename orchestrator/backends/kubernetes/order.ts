@@ -3,6 +3,7 @@
 import type { KubernetesChart } from '../../../api/system.ts';
 import type { RunEvent } from '../../context/events.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
+import type { KubernetesObject } from '../../model/kubernetes.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import type { Visit } from '../../run/index.ts';
@@ -45,6 +46,8 @@ export interface Order {
   /** Present for a team's chart: its objects at home, without the data of Secrets, and the manifest's settings. */
   readonly chart?: Rendered | undefined;
   readonly kubernetes?: KubernetesChart | undefined;
+  /** The objects of the copy. The runner masks their secrets in the logs. */
+  readonly deployed: readonly KubernetesObject[];
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
   /** See `ClusterPlan`. */

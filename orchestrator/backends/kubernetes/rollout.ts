@@ -64,7 +64,9 @@ export async function untilReady(kubectl: Kubectl, options: RolloutOptions): Pro
       const why =
         obstacles.length > 0
           ? obstacles.map(obstacleText)
-          : [`not ready: ${waiting.slice(0, 10).join(', ')}; see logs/pods.log of the run`];
+          : [
+              `not ready: ${waiting.slice(0, 10).join(', ') || 'pods that were never created'}; see logs/pods.log of the run`,
+            ];
       throw new GamedayError(
         'KUBERNETES',
         [`${progress} after ${formatDuration(timeoutMs)}; raise --start-timeout to wait longer`, ...why].join('\n'),
@@ -118,11 +120,17 @@ export function stateOf(
   );
   const unfinished = present.filter((job) => !hasCompleted(job));
   const waiting = [...unfinished, ...unready].map(({ metadata }) => metadata.name);
+  // A DaemonSet counts as one pod, however many machines there are.
+  const counted = new Set(
+    pods.map(
+      ({ metadata }) => metadata.ownerReferences?.find(({ kind }) => kind === 'DaemonSet')?.uid ?? metadata.name,
+    ),
+  );
   const ofPods = `${pods.length - unready.length} of ${Math.max(total, pods.length)} pods are ready`;
   const ofJobs = unfinished.map(({ kind, metadata }) => `the ${kind} ${metadata.name} is running`);
   return {
     progress: isRunner ? 'starting the runner' : [...(total > 0 ? [ofPods] : []), ...ofJobs].join(', '),
-    waiting: waiting.length === 0 && pods.length >= total ? undefined : waiting,
+    waiting: waiting.length === 0 && counted.size >= total ? undefined : waiting,
     obstacles: ofKind<Job>(unfinished, 'Job').flatMap((job) => jobObstacle(job, all) ?? []),
   };
 }

@@ -3,6 +3,7 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import type { Node as Machine } from 'kubernetes-types/core/v1.d.ts';
 import type { StorageClass } from 'kubernetes-types/storage/v1.d.ts';
 import { knownSecrets, mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
@@ -22,6 +23,7 @@ import type { Source, Visit } from '../../run/index.ts';
 import { requireRights } from './access.ts';
 import { Claim, command, isNewNamespace } from './claim.ts';
 import { adopt, type Copy } from './copy/objects.ts';
+import { fitPlacement } from './copy/placement.ts';
 import { fitStorage } from './copy/storage.ts';
 import { type DeploymentOptions, deploy } from './deployment.ts';
 import { leadPods } from './exporters.ts';
@@ -139,7 +141,7 @@ class KubernetesRun {
     this.#note({ ...kubernetes, cleanUp: claim.cleanUp, owned: claim.owned });
     const pods = podCount(this.#copy.stages.flat(), loaded.manifest.kubernetes?.operated);
     emit(progress(`${pods} ${pods === 1 ? 'pod' : 'pods'} in the namespace ${namespace} of ${context}`));
-    if ('chart' in loaded.manifest) for (const text of this.#copy.changes) emit(progress(text));
+    if (loaded.home !== this.#options.root) for (const text of this.#copy.changes) emit(progress(text));
     try {
       signal.throwIfAborted();
       await claim.take();
@@ -179,7 +181,11 @@ class KubernetesRun {
     const claim = new Claim(kubectl, { runId: this.#journal.record.id, mark: this.#mark, objects, isNew });
     await claim.requireFit(signal);
     const classes = await kubectl.list<Named<StorageClass>>(['storageclasses'], { signal }).catch(() => undefined);
+    const machines = await kubectl.list<Machine>(['nodes'], { signal }).catch(() => []);
     warnings.push(...fitStorage(objects, classes));
+    // The overlays that a scenario sizes may wait for an autoscaler.
+    if ('chart' in this.#options.loaded.manifest && machines.length > 0)
+      warnings.push(...fitPlacement(objects, machines));
     for (const message of warnings) emit({ type: 'warning', message });
     return claim;
   }
@@ -206,7 +212,8 @@ class KubernetesRun {
     const { operated } = loaded.manifest.kubernetes ?? {};
     await this.#closeSeal(waiting);
     try {
-      await deploy(kubectl, this.#copy.stages, { ...waiting, operated, needsSetUp: hasClusterSetUp(loaded.manifest) });
+      const { stages, hasWaves } = this.#copy;
+      await deploy(kubectl, stages, { ...waiting, operated, hasWaves, needsSetUp: hasClusterSetUp(loaded.manifest) });
     } catch (caught) {
       const { blocked, error } = await this.#seal.explain(caught, signal);
       this.#journal.update({ blocked });
@@ -239,6 +246,7 @@ class KubernetesRun {
       root,
       variables,
       mark: this.#mark,
+      deployed: this.#copy.stages.flat(),
       filters: this.#filters,
       visit,
       mayEndEarly: options.cutShort !== undefined,
@@ -278,7 +286,7 @@ class KubernetesRun {
   }
 }
 
-/** The runner needs no Secret's data. */
+/** The runner gets no Secret that the copy has left out. */
 function chartOf({ chart, kubernetes }: WithChart) {
   if (chart === undefined) return {};
   const objects = chart.objects.map(({ apiVersion, kind, metadata, ...rest }) => ({

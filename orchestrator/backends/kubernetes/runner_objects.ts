@@ -8,7 +8,7 @@ import { MODULE_ENDING, PROJECT_ROOT } from '../../../basics/installation.ts';
 import { type KubernetesObject, type Named, named, type PodTemplate } from '../../model/kubernetes.ts';
 import { WORK } from './order.ts';
 import { STOCK_IMAGES } from './stock_images.ts';
-import { GAMEDAY, ROLE_LABEL, RUN_LABEL, RUNNER, RUNNER_ACCOUNT } from './types.ts';
+import { GAMEDAY, LOCK, ROLE_LABEL, RUN_LABEL, RUNNER, RUNNER_ACCOUNT } from './types.ts';
 
 type Template = Named<{ template: PodTemplate }>;
 
@@ -19,6 +19,20 @@ export interface RunnerSettings {
   /** An image with Node, k6 and Prometheus, in place of the stock ones. */
   readonly image: string | undefined;
 }
+
+const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+/** If no code has arrived after an hour, the command's machine has died. */
+const START = `end=$(($(date +%s) + 3600))
+until [ -d /work/${WORK.files} ]; do
+  [ $(date +%s) -lt $end ] || NODE_EXTRA_CA_CERTS=${ACCOUNT}/ca.crt exec node --input-type=module --eval "$1"
+  sleep 0.2
+done
+exec node "$0" /work`;
+/** The runner may delete one of the two: see `Claim`. */
+const REMOVE_RUN = `const read = (name) => fs.readFileSync('${ACCOUNT}/' + name, 'utf8');
+const request = { method: 'DELETE', headers: { authorization: 'Bearer ' + read('token') } };
+for (const path of ['', '/configmaps/${LOCK}'])
+  await fetch('https://kubernetes.default.svc/api/v1/namespaces/' + read('namespace') + path, request);`;
 
 /** Returns where a program of `pods/` is in the runner. */
 export function programInRunner(name: string): string {
@@ -44,8 +58,7 @@ export function runnerObjects(overlay: readonly KubernetesObject[], settings: Ru
 
 function podOf({ metadata, spec }: PodTemplate, image: string | undefined): Named<PodTemplate> {
   const main = spec.containers[0]!;
-  const script = `until [ -d /work/${WORK.files} ]; do sleep 0.1; done; exec node "$0" /work`;
-  main.command = ['sh', '-c', script, programInRunner('runner_main')];
+  main.command = ['sh', '-c', START, programInRunner('runner_main'), REMOVE_RUN];
   if (main.image === GAMEDAY) main.image = image ?? STOCK_IMAGES.node;
   if (main.image === STOCK_IMAGES.node) spec.initContainers = [copier('k6', main), copier('prometheus', main)];
   const labels = { ...metadata?.labels, [ROLE_LABEL]: RUNNER };

@@ -3,7 +3,7 @@
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/error.ts';
-import { type KubernetesObject, type PodTemplate, templateOf } from '../../model/kubernetes.ts';
+import { type KubernetesObject, mainContainer, type PodTemplate, templateOf } from '../../model/kubernetes.ts';
 import { workloadsOf } from './workloads.ts';
 
 /**
@@ -24,9 +24,4 @@ export function replaceImages(objects: readonly KubernetesObject[], images: Read
   for (const container of objects.flatMap((object) => templateOf(object)?.spec ?? []).flatMap(containersOf))
     container.image = successors.get(container.image) ?? container.image;
   for (const { container, image } of named) container.image = image;
-}
-
-function mainContainer({ metadata, spec: { containers } }: PodTemplate): Container {
-  const name = metadata?.annotations?.['kubectl.kubernetes.io/default-container'];
-  return containers.find((each) => each.name === name) ?? containers[0]!;
 }

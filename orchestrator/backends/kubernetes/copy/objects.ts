@@ -27,6 +27,8 @@ export interface CopySettings extends Pick<KubernetesChart, 'secrets' | 'configM
 export interface Copy {
   /** Each stage is created when the Jobs of the one before have finished. */
   readonly stages: KubernetesObject[][];
+  /** Whether a stage also waits for the pods before it, as Argo CD's waves do. */
+  readonly hasWaves: boolean;
   /** How the copy differs from the chart, in sentences for the user. */
   readonly changes: string[];
 }
@@ -41,14 +43,13 @@ const KEPT_POD_LABELS = /^[^/]+$|^(gameday|app\.kubernetes\.io|helm\.sh)\//;
 /** Does not change its argument. Throws USAGE if the pods lack a Secret or ConfigMap, or two objects would collide. */
 export function copyOf(objects: readonly KubernetesObject[], settings: CopySettings): Copy {
   const all = structuredClone(objects);
-  // Argo CD's hooks often have only the start of a name.
-  for (const { metadata } of all) metadata.name ??= `${metadata.generateName}${settings.mark}`;
   const supplied = suppliedObjects(settings);
   const own = all.filter(({ kind, metadata }) => !named(supplied, kind, metadata.name));
   const kept = own.filter((object) => isKept(object, all, settings.operated));
   requireDistinct(kept, settings.homeNamespace);
   const leftOut = own.filter((object) => !kept.includes(object));
   const changes = leftOut.length > 0 ? [`left out ${leftOut.map(titleOf).join(', ')}`] : [];
+  const hasWaves = /"argocd.argoproj.io\/(hook|sync-wave)"/.test(JSON.stringify(kept.map(({ metadata }) => metadata)));
   const turns = new Map(kept.map((object) => [object, turnOf(object)!]));
   const specs = JSON.stringify(all, (key, value) => (key === 'labels' || key === 'annotations' ? undefined : value));
   for (const object of kept) {
@@ -60,7 +61,7 @@ export function copyOf(objects: readonly KubernetesObject[], settings: CopySetti
   const [first = [], ...later] = stagesOf(turns);
   const stages = [[...added, ...first], ...later];
   for (const object of stages.flat()) adopt(object, settings);
-  return { stages, changes };
+  return { stages, hasWaves, changes };
 }
 
 /** Moves an object into the run's namespace, and gives the run's label to it and to all that it creates. */
@@ -154,7 +155,7 @@ function standIns(objects: KubernetesObject[], settings: CopySettings, changes: 
   }
   return [...new Map(made.map((need) => [`${need.kind} ${need.name}`, need]))].map(([title, { kind, name }]) => {
     changes.push(`an empty ${title} stands in for yours`);
-    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    const spec = { accessModes: ['ReadWriteMany'], resources: { requests: { storage: '1Gi' } } };
     return core(kind, name, isClaim(kind) ? { spec } : {});
   });
 }

@@ -4,10 +4,11 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { PassThrough, type Readable, Writable } from 'node:stream';
 import { json, text } from 'node:stream/consumers';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Agent, type Dispatcher, request } from 'undici';
 import { WebSocket } from 'ws';
 import { orUndefined } from '../../../../basics/or_undefined.ts';
-import { GamedayError } from '../../../model/error.ts';
+import { GamedayError, hasCode } from '../../../model/error.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 
@@ -23,6 +24,7 @@ const GROUPS = {
   daemonsets: 'apis/apps/v1',
   replicasets: 'apis/apps/v1',
   jobs: 'apis/batch/v1',
+  cronjobs: 'apis/batch/v1',
   poddisruptionbudgets: 'apis/policy/v1',
   networkpolicies: 'apis/networking.k8s.io/v1',
 } as const;
@@ -47,6 +49,9 @@ export interface Execution {
   readonly exitCode: Promise<number | undefined>;
   close(): void;
 }
+
+const FINAL = ['NotFound', 'Conflict', 'Invalid', 'Forbidden'];
+const RETRY_MS = 1000;
 
 /** The first byte of each message of the protocol `v5.channel.k8s.io`. */
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 };
@@ -83,6 +88,12 @@ export class Api {
   /** The empty path is the namespace itself. A `PATCH` is a strategic merge patch. */
   async ask<T>(path: Path | '', call?: Call): Promise<T> {
     return (await json(await this.open(path, call))) as T;
+  }
+
+  /** Patches an object until that succeeds, or the object has gone. */
+  async insist(path: Path, body: object): Promise<void> {
+    const isOver = (error: unknown) => hasCode(error, 'KUBERNETES') && FINAL.includes(error.details.reason!);
+    while (!(await this.ask(path, { method: 'PATCH', body }).then(() => true, isOver))) await delay(RETRY_MS);
   }
 
   /** The signal also ends a program's connection after it has begun. */

@@ -117,7 +117,7 @@ function podMembers(
 /** Machines cost money, and the command that removes the run may be far away. */
 async function stopPods({ api, order }: PodCopy): Promise<void> {
   const labelSelector = `${RUN_LABEL}=${order.mark}`;
-  for (const resource of ['deployments', 'statefulsets', 'daemonsets'] as const)
+  for (const resource of ['deployments', 'statefulsets', 'daemonsets', 'cronjobs'] as const)
     await api.ask(`${resource}?${new URLSearchParams({ labelSelector })}`, { method: 'DELETE' });
 }
 

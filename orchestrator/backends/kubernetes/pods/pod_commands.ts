@@ -20,16 +20,17 @@ const SIGNAL_MS_MAX = 30_000;
  * Defines `others`, which prints the processes of the pod's other containers whose state does not match a pattern. Process 1 only
  * holds the pod's namespaces.
  */
-const OTHERS = `read -r own </proc/self/cgroup
+const OTHERS = `own=$(cat /proc/self/cgroup)
 others() {
   for each in /proc/[0-9]*; do
-    [ $each != /proc/1 ] && read -r group <$each/cgroup && read -r stat <$each/stat || continue
+    [ $each != /proc/1 ] && group=$(cat $each/cgroup) && read -r stat <$each/stat || continue
     case \${stat##*) } in $1*) ;; *) [ "$group" = "$own" ] || echo \${each#/proc/}; esac
   done 2>/dev/null
 }`;
 
 /** A process may fork while the others are stopped, so this goes on until none is left. */
-const STOP = `tries=0
+const STOP = `[ -n "$(others '[ZX]')" ] || { echo 'it has no running process' >&2; exit 1; }
+tries=0
 while left=$(others '[TZX]') && [ -n "$left" ]; do
   [ $((tries += 1)) -le 100 ] || { kill -STOP $left; echo "process $left keeps running" >&2; exit 1; }
   kill -STOP $left 2>/dev/null; sleep 0.02

@@ -12,7 +12,7 @@ import { PodRoster } from './pod_roster.ts';
 const finishedAt = '2026-01-01T00:00:05Z';
 const at = Date.parse(finishedAt);
 const leaving = { deletionTimestamp: finishedAt };
-const running = { running: {} };
+const running = { running: { startedAt: '2026-01-01' } };
 const ended = (exitCode: number, reason = 'Error', containerID = 'c') => ({
   terminated: { containerID, exitCode, reason, finishedAt, message: 'Error: bad log' },
 });
@@ -26,7 +26,7 @@ function pod(main: object = {}, metadata: Fixture = {}, exporter = {}): Fixture 
   const spec = {
     restartPolicy: 'Always',
     containers: [
-      { name: 'main', image: 'api:1' },
+      { name: 'main', image: 'api:1', livenessProbe: {} },
       { name: 'exporter', image: 'e:1' },
     ],
   };
@@ -47,7 +47,8 @@ function watched(...first: Fixture[]) {
   const events: object[] = [];
   const api: Fixture = {
     ask: async (path: string, { method, body }: Fixture = {}) =>
-      method ? calls.push(`${method} ${path} ${JSON.stringify(body)}`) : { items: events },
+      calls.push(`${method} ${path} ${JSON.stringify(body)}`),
+    insist: (path: string, body: object) => api.ask(path, { method: 'PATCH', body }),
     exec: async () => {
       calls.push('STOP');
       const ended = Promise.withResolvers();
@@ -72,7 +73,7 @@ function watched(...first: Fixture[]) {
   let isServing = false;
   const members = roster.slotsFor([], []).map((slot) => {
     const hooks = {
-      events: { all: [] },
+      events: { all: events },
       onLost: (how: string) => reports.push(how),
       onReleased: () => roster.update(),
     };
@@ -155,7 +156,8 @@ test.each([
 ])('if the kubelet stops %d containers during a pause, the end after it counts as %d exits', async (kills, exits) => {
   const { member, reports, see, events } = watched();
   await member.pause();
-  events.push(...Array(kills).fill({}));
+  const involvedObject = { uid: 'first', fieldPath: 'spec.containers{main}' };
+  events.push(...Array(kills).fill({ involvedObject, message: 'failed liveness probe', lastTimestamp: finishedAt }));
   await member.resume();
   await see(pod({ lastState: ended(0, 'Completed') }));
   expect(reports).toHaveLength(exits);
@@ -191,4 +193,35 @@ test('a log that is read again has each line once', async () => {
   const found = [readFileSync(log.file, 'utf8'), log.tail(5)];
   rmSync(folder, { recursive: true });
   expect(found).toEqual(['line 1\nline 2\nline 3\nline 1\n', 'line 1']);
+});
+
+test('a pod that is lost while it is kept down makes the run inconclusive', async () => {
+  const { member, reports, see } = watched();
+  await member.kill();
+  await see(pod({}, leaving));
+  expect(reports).toEqual([LOST]);
+});
+
+test('an eviction for its own limit is an exit', async () => {
+  const { reports, see } = watched();
+  await see({
+    ...pod(),
+    status: { phase: 'Failed', message: 'Usage of EmptyDir volume "tmp" exceeds the limit "1Mi".' },
+  });
+  expect(reports).toMatchObject([{ how: 'was evicted for its use of the disk' }]);
+});
+
+test.each([
+  [{ emptyDir: {} }, 'PATCH'],
+  [{ persistentVolumeClaim: {} }, 'DELETE'],
+])('after a second kill, a numbered pod with %j comes back by %s', async (volume, method) => {
+  const first = pod({ restartCount: 1 }, { ownerReferences: [{ kind: 'StatefulSet' }] });
+  first.spec.volumes = [volume];
+  const { member, calls, see } = watched(first);
+  await member.kill();
+  const starting = member.start();
+  await turn();
+  await see(pod({ containerID: 'new' }));
+  await starting;
+  expect(calls.at(-1)).toMatch(`${method} pods/first`);
 });

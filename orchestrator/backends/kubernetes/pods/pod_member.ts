@@ -4,7 +4,7 @@ import type { ContainerStatus, Event, Pod } from 'kubernetes-types/core/v1.d.ts'
 import { until } from '../../../../basics/until.ts';
 import type { Address, EndListener, Ends, Member, NodeState, Shell, Supervisor } from '../../../members/member.ts';
 import type { NodeClient } from '../../../members/node_client.ts';
-import { isReady, type Named } from '../../../model/kubernetes.ts';
+import { isReady, mainContainer, type Named, type PodTemplate } from '../../../model/kubernetes.ts';
 import type { ExitStatus } from '../../../programs/process/exit_status.ts';
 import { causeIn } from '../../../programs/process/log_cause.ts';
 import type { Ending } from '../../../programs/process/process_tree.ts';
@@ -38,6 +38,8 @@ export interface PodMemberOptions extends Slot {
 /** The reasons that Kubernetes gives if a container's own program has ended. A machine that restarts leaves another. */
 const OWN_ENDS = ['Completed', 'Error', 'OOMKilled'];
 const KILLED = 137;
+/** The kubelet's words for a pod that writes more than its own limit allows. */
+const OWN_LIMIT = /exceed\w+ (the (total )?limit|its local ephemeral storage limit)/;
 const END_MS_MAX = 60_000;
 /** The kubelet's longest wait before a restart. */
 const BACK_OFF_MS_MAX = 300_000;
@@ -58,6 +60,7 @@ export class PodMember implements Member {
   readonly ends: Ends = { status: () => this.#exit, listen: (listener) => void this.#listeners.push(listener) };
   /** The last that was seen of its present pod. That may be leaving, if no other has come yet. */
   pod: Named<Pod> | undefined;
+  endOfPause: string | undefined;
   /** Set only for a gate. */
   usage: Member['usage'];
   readonly #options: PodMemberOptions;
@@ -70,7 +73,6 @@ export class PodMember implements Member {
   #exit: ExitStatus | undefined;
   #startedAt: number | undefined;
   #expectedReplacements = 0;
-  #paused: { readonly pod: Named<Pod>; readonly kills: number } | undefined;
   /** The containers that the kubelet has begun to stop during a pause. */
   readonly #doomed = new Set<string | undefined>();
   /** The pod that the last fault has stopped: as it was before, and as it was seen last. */
@@ -157,10 +159,12 @@ export class PodMember implements Member {
     await this.log.save();
     this.log.renew();
     this.#stopped = undefined;
-    // The kubelet delays each further restart. A pod of a StatefulSet loses neither its name nor its data if it is replaced.
+    // The kubelet delays each further restart. A StatefulSet's pod with a claim keeps its name and its data if it is replaced.
     const isNumbered = before.metadata.ownerReferences?.some(({ kind }) => kind === 'StatefulSet');
-    if (isKilled && isNumbered && mainOf(before)!.restartCount > 0) await this.#delete(1);
-    else if (isKilled) await this.#setImages(imageOf);
+    const isReplaceable =
+      isNumbered && before.spec!.volumes?.some(({ persistentVolumeClaim }) => persistentVolumeClaim);
+    if (isKilled && isReplaceable && mainOf(before)!.restartCount > 0) await this.#delete(1);
+    else if (isKilled && this.pod!.metadata.uid === before.metadata.uid) await this.#setImages(imageOf);
     this.#options.onReleased();
     await this.#until('start', START_MS_MAX, () => hasStartedSince(this.pod!, before));
     this.#ordered = 'running';
@@ -168,26 +172,17 @@ export class PodMember implements Member {
   }
 
   async pause(): Promise<void> {
-    const pod = this.pod!;
-    this.#paused = { pod, kills: await this.#countKills(pod) };
-    await pausePod(this.#api, pod.metadata.name);
+    await pausePod(this.#api, this.pod!.metadata.name);
     this.#ordered = 'paused';
+    this.endOfPause = undefined;
   }
 
   /** A liveness probe is meant to end a program that does not answer. The kubelet's SIGTERM arrives when that goes on. */
   async resume(): Promise<void> {
-    const { pod, kills } = this.#paused!;
-    await resumePod(this.#api, pod.metadata.name);
-    if ((await this.#countKills(pod)) > kills)
-      for (const { containerID } of ownContainers(pod)) this.#doomed.add(containerID);
+    await resumePod(this.#api, this.pod!.metadata.name);
+    for (const { name, state, containerID } of ownContainers(this.pod!))
+      if (whyEnded(this.pod!, name, state?.running ?? {}, this.#options.events.all).how) this.#doomed.add(containerID);
     this.#ordered = 'running';
-  }
-
-  /** Counts how often the kubelet has begun to stop a container of the pod. */
-  async #countKills({ metadata }: Named<Pod>): Promise<number> {
-    const query = new URLSearchParams({ fieldSelector: `involvedObject.uid=${metadata.uid},reason=Killing` });
-    const { items } = await this.#api.ask<{ items: { count?: number }[] }>(`events?${query}`);
-    return items.reduce((sum, { count = 1 }) => sum + count, 0);
   }
 
   openShell(_: unknown, directory: string): Shell {
@@ -224,13 +219,19 @@ export class PodMember implements Member {
     // A pod that is deleted by force has no time of deletion.
     this.pod = isDeleted ? { ...pod, metadata: { deletionTimestamp: '', ...pod.metadata } } : pod;
     this.#startedAt ??= Date.parse(mainOf(pod)?.state?.running?.startedAt ?? '') || undefined;
-    if (this.#ordered === 'stopped') return;
-    if (!isLeaving(this.pod)) {
+    if (isLeaving(this.pod)) {
+      if (this.#isFirstEnd(uid)) this.#seeLoss(pod);
+    } else if (this.#ordered !== 'stopped')
       for (const container of ownContainers(pod)) void this.#seeContainer(container, pod);
-    } else if (this.#isFirstEnd(uid)) {
-      void this.log.saveToEnd();
-      if (this.#expectedReplacements === 0 && this.#options.isServing()) this.#options.onLost(lossText(pod));
-    }
+  }
+
+  #seeLoss(pod: Named<Pod>): void {
+    void this.log.saveToEnd();
+    if (this.#expectedReplacements > 0 || !this.#options.isServing()) return;
+    const { message = '' } = pod.status ?? {};
+    const details = { how: 'was evicted for its use of the disk', diagnosis: message, wasRestarted: true };
+    if (!OWN_LIMIT.test(message)) this.#options.onLost(lossText(pod));
+    else for (const listener of this.#listeners) listener({ code: KILLED, signal: null }, details);
   }
 
   async #seeContainer({ name, state, lastState }: ContainerStatus, pod: Named<Pod>): Promise<void> {
@@ -241,6 +242,7 @@ export class PodMember implements Member {
     const { exitCode: code, reason = '', message = '', finishedAt } = ending;
     if (!OWN_ENDS.includes(reason) || !finishedAt) return this.#options.onLost(`unexpectedly ${endingText(ending)}`);
     const wasPaused = this.#ordered === 'paused' || this.#doomed.has(ending.containerID);
+    if (isMain && this.#ordered === 'paused') this.endOfPause = `Kubernetes restarted ${this.label} before the heal`;
     const status = { code, signal: null, isOutOfMemory: reason === 'OOMKilled' };
     if (isMain) {
       if (!state?.running && !wasPaused) this.#exit = status;
@@ -285,9 +287,8 @@ export class PodMember implements Member {
   }
 
   /** The id keeps the label from a later pod of the same name. A pod that has gone needs none. */
-  async #mark({ metadata: { name, uid } }: Named<Pod>, position: string | null): Promise<void> {
-    const body = { metadata: { uid, labels: { [MEMBER_LABEL]: position } } };
-    await this.#api.ask(`pods/${name}`, { method: 'PATCH', body }).catch(() => undefined);
+  #mark({ metadata: { name, uid } }: Named<Pod>, position: string | null): Promise<void> {
+    return this.#api.insist(`pods/${name}`, { metadata: { uid, labels: { [MEMBER_LABEL]: position } } });
   }
 
   /** Resolves with the exit code, unless the pod has gone without one. */
@@ -318,8 +319,8 @@ function lossText({ status }: Pod): string {
   return `unexpectedly lost its pod${why ? `: ${why}` : ', for example because a spot machine was reclaimed'}`;
 }
 
-export function mainName({ metadata, spec }: Pod): string {
-  return metadata?.annotations?.['kubectl.kubernetes.io/default-container'] ?? spec!.containers[0]!.name;
+export function mainName(pod: Pod): string {
+  return mainContainer(pod as PodTemplate).name;
 }
 
 export function mainOf(pod: Pod): ContainerStatus | undefined {

@@ -68,9 +68,7 @@ export class PodRoster {
   #release({ metadata: { name, uid } }: Named<Pod>): void {
     if (this.#released.has(uid!)) return;
     this.#released.add(uid!);
-    const body = { spec: { schedulingGates: [{ name: GATE, $patch: 'delete' }] } };
-    // After a failure, the next change of a pod tries again.
-    this.#api.ask(`pods/${name}`, { method: 'PATCH', body }).catch(() => this.#released.delete(uid!));
+    void this.#api.insist(`pods/${name}`, { spec: { schedulingGates: [{ name: GATE, $patch: 'delete' }] } });
   }
 
   /** The pods that are meant to keep running, the oldest first. */
@@ -89,10 +87,12 @@ export class PodRoster {
 }
 
 /** A pod of a StatefulSet has the data of one member. Of other pods, one that is ready comes first. */
-function podFor({ replica }: PodMember, free: readonly Named<Pod>[]): Named<Pod> | undefined {
-  const ordinalOf = ({ metadata }: Named<Pod>) => metadata.labels?.['apps.kubernetes.io/pod-index'];
-  const unnumbered = free.filter((pod) => ordinalOf(pod) === undefined);
-  return free.find((pod) => ordinalOf(pod) === String(replica)) ?? unnumbered.find(isReady) ?? unnumbered[0];
+function podFor({ pod: former }: PodMember, free: readonly Named<Pod>[]): Named<Pod> | undefined {
+  const isNumbered = ({ metadata }: Named<Pod>) => metadata.ownerReferences?.some(({ kind }) => kind === 'StatefulSet');
+  const byName = (a: Named<Pod>, b: Named<Pod>) =>
+    a.metadata.name.localeCompare(b.metadata.name, 'en', { numeric: true });
+  if (former === undefined) return free.toSorted(byName)[0];
+  return isNumbered(former) ? free.find((pod) => byName(pod, former) === 0) : (free.find(isReady) ?? free[0]);
 }
 
 function isGated({ spec }: Pod): boolean {

@@ -16,6 +16,7 @@ import { forWorkloads } from '../../../inputs/manifest/connected.ts';
 import { Systems } from '../../../inputs/manifest/systems.ts';
 import type { LoadedScenario } from '../../../inputs/scenario/load.ts';
 import { withWorkloadCheckers } from '../../../inputs/scenario/workload.ts';
+import { learnObjects } from '../../../inputs/secrets/kubernetes.ts';
 import { errorRecord } from '../../../model/error.ts';
 import { RUN_FILES } from '../../../model/record.ts';
 import { runLive, runRegistry, type Visitor } from '../../../run/index.ts';
@@ -50,6 +51,7 @@ async function runOrder(order: Order): Promise<void> {
   for (const folder of [RUN_FILES.logs, RUN_FILES.history]) mkdirSync(join(path, folder), { recursive: true });
   for (const [name, value] of Object.entries(variables)) process.env[name] ??= value;
   knownSecrets().learnVariables({ ...variables, GAMEDAY_SECRET: secret, GAMEDAY_ADMIN_TOKEN: faultToken }, true);
+  learnObjects(order.deployed);
   const journal = new Journal({ id: record.id, path }, record);
   const link = new LinkServer(journal);
   seal.begin({ journal, options: { emit: (event) => link.emit(event) } });
