@@ -1,9 +1,9 @@
 /** Gives workloads other images than their chart does. */
 
-import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
+import type { PodSpec } from 'kubernetes-types/core/v1.d.ts';
 import { suggestion } from '../../../basics/suggestion.ts';
 import { GamedayError } from '../../model/error.ts';
-import { type KubernetesObject, mainContainer, type PodTemplate, templateOf } from '../../model/kubernetes.ts';
+import { type KubernetesObject, mainContainer, templateOf } from '../../model/kubernetes.ts';
 import { workloadsOf } from './workloads.ts';
 
 /**

@@ -126,7 +126,7 @@ test('runs the hooks of an installation in their order', () => {
       job('a', 'helm.sh/hook: pre-install'),
       job('z', 'helm.sh/hook: pre-install, helm.sh/hook-weight: "-5"'),
       job('late', 'argocd.argoproj.io/sync-wave: "1"'),
-      job('argo', 'argocd.argoproj.io/hook: PreSync').replace('name: argo', 'generateName: argo-'),
+      job('argo', 'argocd.argoproj.io/hook: PreSync').replace('name: argo', 'name: argo-m'),
       job('plain', ''),
       job('test', 'helm.sh/hook: test'),
       job('upgrade', 'helm.sh/hook: pre-upgrade'),
