@@ -40,7 +40,7 @@ export async function findNearLimits(api: PromApi, { kubernetes, load, faults }:
       `${periods('throttled_periods')} / (${periods('periods')} > ${THROTTLED.periodsMin}) > ${THROTTLED.shareMax}`,
       'cpu',
       (share, cores) =>
-        `was throttled ${share} of the time that it had work, by its CPU limit of ${Math.round(1000 * cores)}m`,
+        `was throttled by its CPU limit of ${Math.round(1000 * cores)}m in ${share} of the periods in which it had work`,
     )),
   ];
 }
