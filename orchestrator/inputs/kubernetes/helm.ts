@@ -18,6 +18,13 @@ const MONITORING_APIS = ['', '/ServiceMonitor', '/PodMonitor', '/PrometheusRule'
   (kind) => `monitoring.coreos.com/v1${kind}`,
 );
 
+/** Without a cluster, Helm knows no kinds. A chart that asks for one of these would choose a version that has been removed. */
+const BUILT_IN_APIS = [
+  ...['Deployment', 'StatefulSet', 'DaemonSet'].map((kind) => `apps/v1/${kind}`),
+  ...['batch/v1/CronJob', 'policy/v1/PodDisruptionBudget'],
+  ...['autoscaling/v2/HorizontalPodAutoscaler', 'networking.k8s.io/v1/Ingress'],
+];
+
 export async function releaseOf(helm: Renderer, path: string): Promise<string> {
   const text = textOrEmpty(join(path, 'Chart.yaml')) || (await helm(['show', 'chart', path]));
   const { name } = orUndefined(() => parse(text, { logLevel: 'silent' })) ?? {};
@@ -37,7 +44,7 @@ export async function helmObjects(
     'template',
     '--skip-tests',
     `--namespace=${chart.namespace}`,
-    ...MONITORING_APIS.map((api) => `--api-versions=${api}`),
+    ...[...MONITORING_APIS, ...BUILT_IN_APIS].map((api) => `--api-versions=${api}`),
     ...(chart.values ?? []).map((file) => `--values=${resolve(home, file)}`),
     ...Object.entries(chart.set ?? {}).map(([key, value]) => `--set=${key}=${escaped(String(value))}`),
     '--',
