@@ -10,6 +10,7 @@ import { isOwnRule } from '../../../model/other_alerts.ts';
 import type { Problem } from '../../../model/problems.ts';
 import type { DeadMonitor } from '../../../model/scrape_targets.ts';
 import { parseFields, texts } from '../../compose/yaml_file.ts';
+import { whyUnjudged } from '../../rules/catalogue.ts';
 import { readRuleFile } from '../../rules/file.ts';
 import { type RuleSet, rawSelectors } from '../../rules/rule_set.ts';
 import { MANIFEST_FILE, manifestFiles } from '../objects.ts';
@@ -85,7 +86,7 @@ function undeployed(path: string, { objects }: Rendered, home: string): Problem[
 export function clusterAlertNotes(rules: RuleSet): string[] {
   const needs = [...rules.alerts.values()]
     .flat()
-    .filter(isOwnRule)
+    .filter((rule) => isOwnRule(rule) && whyUnjudged(rule, rules) === null)
     .flatMap((rule) => {
       const all = rawSelectors(rule, rules).flatMap((selector) => clusterNeed(selector) ?? []);
       const hardest = all.find(({ isOnKubernetes }) => !isOnKubernetes) ?? all[0];
