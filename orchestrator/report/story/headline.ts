@@ -22,7 +22,9 @@ export function headlineOf(problem: Problem, record: RunRecord): string {
   if (ofRollout !== undefined) return asSentence(withCapital(ofRollout.text));
   const first = reasons[0]!;
   const after = fault === undefined ? '' : ` after ${faultClause(fault, record)}`;
-  const isLost = fault?.notBack?.result === 'fail' || (incident?.isOpen && !incident.isUnclear);
+  // An incident also stays open if the next fault came before the service was calm.
+  const isCutShort = record.faults.some(({ injectedAt = 0 }) => incident !== undefined && injectedAt >= incident.to);
+  const isLost = fault?.notBack?.result === 'fail' || (incident?.isOpen && !incident.isUnclear && !isCutShort);
   const exit = reasons.map((reason) => exitOf(reason, record)).find(Boolean);
   if (exit !== undefined) {
     const then = after.replace(` after ${exit.name} was `, ' after it was ');

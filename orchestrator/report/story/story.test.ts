@@ -4,7 +4,7 @@ import { readRow } from '../../audit/rows.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { START, syntheticRecord } from '../testdata/synthetic.ts';
 import { markdownOf, pageOf, resultOf, screenOf } from '../testing/printed.ts';
-
+import { headlineOf } from './headline.ts';
 import { tellStory } from './story.ts';
 
 const at = (seconds: number) => START + 1000 * seconds;
@@ -145,4 +145,14 @@ test('a report links to the page of its command', () => {
   expect(pageOf({ record: lostRow({ overview: '../first/overview.html' }) })).toContain(
     'href="../first/overview.html"',
   );
+});
+
+test('an incident that the next fault cuts short is no failure to recover', () => {
+  const record = lostRow();
+  const [incident] = record.incidents!;
+  const first = { ...record.faults[0]!, notBack: undefined };
+  const next = { ...first, name: 'next', injectedAt: incident!.to, healedAt: incident!.to + 1 };
+  const problem = { fault: first, incident, reasons: record.verdict!.findings } as never;
+  expect(headlineOf(problem, { ...record, faults: [first] })).toContain('did not recover');
+  expect(headlineOf(problem, { ...record, faults: [first, next] })).not.toContain('did not recover');
 });
