@@ -58,7 +58,7 @@ interface Ended {
   /** Whether Gameday starts it again. A member with a supervisor is left to that. */
   readonly isRestarted: boolean;
   starts: number;
-  /** When it was last started, by `performance.now()`. */
+  /** When it was last started, or seen waiting for its supervisor, by `performance.now()`. */
   startedMs?: number;
   /** How it ended after its last start. */
   last?: Ending;
@@ -161,6 +161,7 @@ async function supervise(
     const due = ended.filter(mayStart);
     if (due.some(({ starts }) => starts > 0)) await delay(restartMs, undefined, { signal });
     await Promise.all(due.map(startAgain));
+    for (const each of ended.filter(awaitsStart)) each.startedMs = performance.now();
     const running = expected.filter(({ state }) => state === 'running');
     const answers = await Promise.all(running.map((member) => member.readiness()));
     const unready = running.flatMap((member, place) => {
