@@ -48,9 +48,9 @@ interface Choice {
   readonly skipped: readonly SystemResult[];
 }
 
-/** Reads `NAME=VALUE`. */
+/** Reads `NAME=VALUE`. The name may be that of a chart's value or image, but no path of a stored run. */
 function assignmentIn(word: string): ParameterValues | undefined {
-  const [, name, value] = /^([^=\s]+)=(\P{Cc}*)$/u.exec(word) ?? [];
+  const [, name, value] = /^((?:image\/)?[\w.[\]-]+)=(\P{Cc}*)$/u.exec(word) ?? [];
   return name === undefined ? undefined : { [name]: value! };
 }
 

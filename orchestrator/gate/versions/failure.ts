@@ -2,7 +2,7 @@
 
 import { tmpdir } from 'node:os';
 import { messageOf } from '../../../basics/message_of.ts';
-import { errorRecord, GamedayError } from '../../model/error.ts';
+import { errorRecord, GamedayError, hasCode } from '../../model/error.ts';
 import type { Side } from '../record.ts';
 
 /** Git gives no reason when it cannot write a file that it has created. */
@@ -40,7 +40,8 @@ export function failureOfStart(error: unknown, attempt: Attempt): GamedayError {
   const why = messageOf(error);
   if (why.startsWith('`docker compose build`')) return failureOfBuild(side, why);
   const [what, usualAdvice] = kindOfFailure(why, attempt);
-  const advice = adviceFor(why) ?? errorRecord(error).hint ?? usualAdvice;
+  // A cluster's obstacles come with their own advice.
+  const advice = hasCode(error, 'KUBERNETES') ? undefined : (adviceFor(why) ?? errorRecord(error).hint ?? usualAdvice);
   const lines = [`the ${side} ${what}: ${why}`, advice ?? [], `Its logs are in ${logs}`];
   return new GamedayError('GATE_FAILED', lines.flat().join('\n'));
 }
