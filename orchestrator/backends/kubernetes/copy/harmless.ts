@@ -73,8 +73,8 @@ function confinePod(pod: PodSpec, removed: Removed): void {
   remove(pod, ['hostNetwork', 'hostPID', 'hostIPC', 'nodeName', 'priorityClassName', 'priority'], removed);
   delete pod.preemptionPolicy;
   // Such a container tunes the machine, and would fail without its privilege.
-  for (const tuner of pod.initContainers?.filter((each) => each.securityContext?.privileged && !each.restartPolicy) ??
-    []) {
+  const tuners = pod.initContainers?.filter((each) => each.securityContext?.privileged && !each.restartPolicy);
+  for (const tuner of tuners ?? []) {
     pod.initContainers!.splice(pod.initContainers!.indexOf(tuner), 1);
     removed(`the privileged init container ${tuner.name}`);
   }
@@ -105,5 +105,5 @@ function confinePod(pod: PodSpec, removed: Removed): void {
 
 /** An empty folder cannot stand in for such a volume, so the container gets no mount for it. */
 function isOfTheSystem({ hostPath }: Volume): boolean {
-  return hostPath !== undefined && (SYSTEM_PATH.test(hostPath.path) || /File|Socket|Device/.test(hostPath.type ?? ''));
+  return !!hostPath && (SYSTEM_PATH.test(hostPath.path) || /File|Socket|Device/.test(hostPath.type ?? ''));
 }

@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { fitStorage } from './storage.ts';
 
 const storageClass = (name: string, more = {}, isDefault = false) => ({
-  apiVersion: 'storage.k8s.io/v1',
-  kind: 'StorageClass',
+  apiVersion: 'storage.k8s.io/v1' as const,
+  kind: 'StorageClass' as const,
   metadata: { name, annotations: { 'storageclass.kubernetes.io/is-default-class': String(isDefault) } },
   provisioner: 'ebs',
   ...more,

@@ -2,7 +2,7 @@
 
 import { lookup, Resolver } from 'node:dns/promises';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
+import { createServer, isIP, isIPv6 } from 'node:net';
 import { hostname } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
@@ -31,8 +31,9 @@ await serveDns(
   { port: DNS_PORT },
   {
     async resolve(name, type) {
-      if (name !== DNS_SERVER) return (await resolver.resolve(name, type)) as unknown[];
-      return type === (own.family === 6 ? 'AAAA' : 'A') ? [own.address] : [];
+      const address = name === DNS_SERVER ? own.address : name;
+      if (!isIP(address)) return (await resolver.resolve(name, type)) as unknown[];
+      return type === (isIPv6(address) ? 'AAAA' : 'A') ? [address] : [];
     },
     route: (name) => routeOf(name, plan, domain),
     blocked: (client, host) => parentPort!.postMessage({ client, host }),

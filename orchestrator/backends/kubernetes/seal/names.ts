@@ -9,7 +9,7 @@ export interface SealPlan {
   readonly services: readonly string[];
   /** The names of operators' objects. An operator names its Services after them. */
   readonly operated: readonly string[];
-  /** The target of each Service of the type ExternalName. */
+  /** The outside name or address that a Service stands for. */
   readonly aliases: Readonly<Record<string, string>>;
   readonly allow: readonly string[];
 }

@@ -45,12 +45,13 @@ testLocally(
     expect((await run.ended).code).toBe(3);
     const { blocked, verdict } = playground.record();
     expect(verdict!.reasons.join()).toContain('the run blocked api from reaching intranet.example');
-    expect(blocked!.map(({ host }) => host).sort()).toEqual(['billing.example', 'intranet.example']);
+    expect(blocked!.map(({ host }) => host).sort()).toEqual(['10.200.0.10', 'billing.example', 'intranet.example']);
     const [log] = globSync(join(playground.runDirectory, 'logs/*api.log'));
     expect(readFileSync(log!, 'utf8').trim().split('\n').sort()).toEqual([
       '10.200.0.10 not reached',
       'billing.shop not reached',
       'intranet.example not reached',
+      'legacy not reached',
       'outside.example reached',
       'outside.example:5432 not reached',
     ]);

@@ -1,6 +1,6 @@
 /** Seals a copy: its pods reach each other and the manifest's `allow`, and nothing else reaches them. */
 
-import type { Pod, Service } from 'kubernetes-types/core/v1.d.ts';
+import type { Endpoints, Pod, Service } from 'kubernetes-types/core/v1.d.ts';
 import type { EndpointSlice } from 'kubernetes-types/discovery/v1.d.ts';
 import type { NetworkPolicy } from 'kubernetes-types/networking/v1.d.ts';
 import type { SystemManifest } from '../../../../api/system.ts';
@@ -25,14 +25,14 @@ export class Seal {
   constructor(kubectl: Kubectl, overlay: Overlay, copy: readonly KubernetesObject[], manifest: SystemManifest) {
     const namesOf = (objects: readonly KubernetesObject[]) => objects.map(({ metadata }) => metadata.name);
     const atHome = ofKind<Service>(overlay.objects, 'Service');
-    const aliases = atHome.filter(({ spec }) => spec?.type === 'ExternalName');
+    const aliases = aliasesOf(overlay.objects);
     this.#kubectl = kubectl;
     this.#copy = copy;
     this.#plan = {
       homes: [...new Set([overlay.namespace, ...atHome.flatMap(({ metadata }) => metadata.namespace ?? [])])],
-      services: namesOf([...ofKind(copy, 'Service'), ...aliases]),
+      services: [...namesOf(ofKind(copy, 'Service')), ...Object.keys(aliases)],
       operated: namesOf(copy.filter((object) => manifest.kubernetes?.operated?.includes(fullKind(object)))),
-      aliases: Object.fromEntries(aliases.map(({ metadata, spec }) => [metadata.name, spec!.externalName!])),
+      aliases,
       allow: manifest.allow ?? [],
     };
   }
@@ -109,4 +109,17 @@ export class Seal {
       return placesOf(servers.map(({ serverAddress }) => serverAddress));
     }
   }
+}
+
+/** A Service leads outside by its type ExternalName, or by endpoints that are written by hand. */
+function aliasesOf(objects: readonly KubernetesObject[]): Record<string, string> {
+  const slices = ofKind<EndpointSlice>(objects, 'EndpointSlice');
+  const targets = ofKind<Service>(objects, 'Service').map(({ metadata: { name }, spec }) => [
+    name,
+    spec?.externalName ||
+      named<Endpoints>(objects, 'Endpoints', name)?.subsets?.[0]?.addresses?.[0]?.ip ||
+      slices.find(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)?.endpoints[0]
+        ?.addresses[0],
+  ]);
+  return Object.fromEntries(targets.filter(([, target]) => target));
 }

@@ -38,7 +38,7 @@ data:
       response.statusCode = request.url !== '/pay' || (await reaches('intranet.example')) ? 200 : 502;
       response.end();
     });
-    const hosts = ['outside.example', 'outside.example:5432', 'intranet.example', '10.200.0.10', 'billing.shop'];
+    const hosts = ['outside.example', 'outside.example:5432', 'intranet.example', '10.200.0.10', 'billing.shop', 'legacy'];
     await Promise.all(hosts.map(async (host) => console.log(host, (await reaches(host)) ? 'reached' : 'not reached')));
     server.listen(8080);
 ---
@@ -54,6 +54,16 @@ apiVersion: v1
 kind: Service
 metadata: { name: billing, namespace: shop }
 spec: { type: ExternalName, externalName: billing.example }
+---
+apiVersion: v1
+kind: Service
+metadata: { name: legacy, namespace: shop }
+spec: { ports: [{ port: 80 }] }
+---
+apiVersion: v1
+kind: Endpoints
+metadata: { name: legacy, namespace: shop }
+subsets: [{ addresses: [{ ip: 10.200.0.10 }], ports: [{ port: 80 }] }]
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
