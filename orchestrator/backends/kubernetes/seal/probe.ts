@@ -30,8 +30,9 @@ async function probe() {
   return 'open';
 }
 probe().then((result) => {
-  const resolver = require('node:fs').readFileSync('/etc/resolv.conf', 'utf8');
-  process.stdout.write(JSON.stringify({ result, resolver }), () => process.exit());
+  const { readFileSync, writeSync } = require('node:fs');
+  writeSync(1, JSON.stringify({ result, resolver: readFileSync('/etc/resolv.conf', 'utf8') }));
+  process.exit();
 });`;
 
 /** @param runner the running pod, whose image and place the probe shares */
