@@ -19,7 +19,7 @@ import type { PodCopy } from './pod_copy.ts';
 import { Watched } from './watched.ts';
 
 const NAMES = ['client', 'first', 'second'];
-const [CLIENT, FIRST, SECOND] = [0, 1, 2];
+const [CLIENT, FIRST, SECOND, OPERATED] = [0, 1, 2, 3];
 const SERVER = `net.createServer({ allowHalfOpen: true }, (socket) => socket.on('error', () => {}).on('end', () => socket.end(os.hostname())).resume()).listen(80)`;
 /** Opens connections at once, sends bytes over each, and prints who has answered after how many milliseconds. */
 const CALLER = `const [host, count, bytes, limit] = process.argv.slice(1);
@@ -53,7 +53,12 @@ function pod(name: string) {
     initContainers: [{ ...sidecar, securityContext }],
     containers: [{ ...main, readinessProbe: { tcpSocket: { port: 80 }, periodSeconds: 1 } }],
   };
-  return { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { isServer: String(name !== 'client') } }, spec };
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { isServer: String(name === 'first' || name === 'second') } },
+    spec,
+  };
 }
 
 const start = (...words: string[]) =>
@@ -109,7 +114,9 @@ beforeAll(async () => {
   await untilReady();
   service = await kubectl.run(['get', 'service/servers', '--output=jsonpath={.spec.clusterIP}']);
   pods = await Watched.open<Pod>(api, 'pods', signal);
-  const members = NAMES.map((label) => Object.defineProperty({ label }, 'pod', { get: () => podOf(label) }));
+  const members = [...NAMES, 'operated'].map((label) =>
+    Object.defineProperty({ label, workload: label }, 'pod', { get: () => podOf(label) }),
+  );
   const order = { filters: await obtainFilters(kubectl, { signal, emit: () => {} }) };
   network = (await openNetwork({ api, pods, members, order, signal } as unknown as PodCopy))!;
 }, 240_000);
@@ -162,6 +169,15 @@ test('a new pod gets the rules, and a partition that it has escaped is no eviden
   await (await strike('latency', [], {}))();
   expect((await call(service, { limitMs: 900 })).by).not.toContain('first');
   await expect(lift()).rejects.toThrow('first restarted and was briefly not cut off');
+});
+
+test('a fault is refused if it needs the filter of a pod without a sidecar', async () => {
+  const { spec, ...rest } = pod('operated');
+  await kubectl.create([{ ...rest, spec: { ...spec, initContainers: [] } } as Named<Pod>]);
+  await until(() => podOf('operated'), { what: 'the pod' });
+  await expect(strike('latency', [OPERATED], { delayMs: 1 })).rejects.toThrow("operated is an operator's pod");
+  await (await strike('partition', [OPERATED]))();
+  await kubectl.run(['delete', 'pod/operated']);
 });
 
 test('all faults heal when the runner dies', async () => {

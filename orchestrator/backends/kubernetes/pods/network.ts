@@ -5,14 +5,14 @@ import { text } from 'node:stream/consumers';
 import type { Pod, Service } from 'kubernetes-types/core/v1.d.ts';
 import { messageOf } from '../../../../basics/message_of.ts';
 import { within } from '../../../../basics/within.ts';
-import { CLIENTS, type Network } from '../../../members/network.ts';
+import type { LinkRule, Network } from '../../../members/network.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { type Named, selects } from '../../../model/kubernetes.ts';
 import { FilterNetwork, type Place } from '../../filter_network.ts';
 import { GAMEDAY } from '../types.ts';
 import type { Api } from './api.ts';
 import type { PodCopy } from './pod_copy.ts';
-import { isLeaving } from './pod_member.ts';
+import { isLeaving, type PodMember } from './pod_member.ts';
 import { Watched } from './watched.ts';
 
 const FILTER = '/tmp/link-filter';
@@ -50,20 +50,30 @@ export async function openNetwork(copy: PodCopy): Promise<Network | undefined> {
   });
   return {
     async set(rule) {
-      // One end is enough for a partition.
-      const isOpen = (ends: number[]) => ends[rule.kind === 'partition' ? 'every' : 'some'](lacksSidecar);
-      const lacksSidecar = (end: number) =>
-        end === CLIENTS || !members[end]!.pod?.spec?.initContainers?.some(isSidecar);
-      const open = rule.links.map(({ from, to }) => [to, from]).find(isOpen);
+      const open = unfilteredEnd(rule, members);
       if (open === undefined) return network.set(rule);
-      const { label } = members[open.find(lacksSidecar)!]!;
-      const advice = 'name the two workloads whose link you mean, as in `[api, cache]`';
-      throw new GamedayError(
-        'FAULT_UNAVAILABLE',
-        `an operator makes the pod of ${label}, so it has no filter: ${advice}`,
-      );
+      const advice = 'name two other workloads, as in `[api, cache]`, or use a partition from all of its pods';
+      throw new GamedayError('FAULT_UNAVAILABLE', `${open.label} is an operator's pod, and has no filter: ${advice}`);
     },
   };
+}
+
+/** Returns a member without a sidecar whose traffic the rule would miss. */
+function unfilteredEnd({ kind, links }: LinkRule, members: readonly PodMember[]): PodMember | undefined {
+  const bare = members.map(({ pod }) => !pod?.spec?.initContainers?.some(isSidecar));
+  const ends = links.flatMap(({ from, to }) => [
+    { end: from, other: to },
+    { end: to, other: from },
+  ]);
+  const open = ends.filter(({ end }) => bare[end]);
+  // The other end can hold a partition alone, unless a Service also leads to pods that it may still reach.
+  const isHeld = ({ end, other }: (typeof ends)[number]) => {
+    const cut = open.filter((each) => each.other === other).map((each) => members[each.end]);
+    const alike = members.filter(({ workload }) => workload === members[end]!.workload);
+    return kind === 'partition' && bare[other] === false && alike.every((member) => cut.includes(member));
+  };
+  const missed = open.find((each) => !isHeld(each));
+  return missed && members[missed.end];
 }
 
 function placeFinder({ api, pods, members }: PodCopy, services: Watched<Service>, filters: Filters): () => Place[] {
