@@ -10,7 +10,9 @@ import { PROJECT_ROOT } from '../../basics/installation.ts';
 import { orUndefined } from '../../basics/or_undefined.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { isSecretFile, secretCells, secretFilesOfSettings } from '../../basics/secrets/secret_files.ts';
-import { KUSTOMIZATIONS } from '../inputs/kubernetes/render.ts';
+import { helmParts } from '../inputs/kubernetes/helm.ts';
+import { MANIFEST_FILE } from '../inputs/kubernetes/objects.ts';
+import { isHelmChart, KUSTOMIZATIONS } from '../inputs/kubernetes/render.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { classPathOf, pathsIn } from './command_files.ts';
 import { listFolder, nearestWith, projectTop, SKIPPED_FOLDERS } from './project_folders.ts';
@@ -101,15 +103,20 @@ export class NeededFiles {
     this.#followClassPath(words.join(' '));
   }
 
-  /** Adds a chart's folder, and what a kustomization takes from outside it. */
+  /** Adds a chart's own files, and what a kustomization takes from outside it. */
   #addChart(path: string, seen = new Set<string>()): void {
     if (seen.has(path)) return;
     seen.add(path);
+    const parts = isHelmChart(path) ? helmParts(path).filter((name) => name !== '') : [''];
     this.add(path);
-    this.addFolder(path);
+    for (const part of parts.map((name) => join(path, name))) {
+      this.add(part);
+      this.addFolder(part, isBelow(part, this.#home) ? MANIFEST_FILE : undefined);
+    }
     const text = KUSTOMIZATIONS.map((name) => this.files.get(join(path, name))?.text ?? '').join('\n');
     for (const word of wordsOf(text.replace(WITHOUT_EFFECT, '')))
       if (/^\.\.\/|^\.\.$/.test(word)) this.#addChart(resolve(path, word), seen);
+      else this.add(join(path, word));
   }
 
   #followClassPath(text: string): void {

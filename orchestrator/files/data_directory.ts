@@ -242,3 +242,8 @@ export function hideFromGit(folder: string): void {
   const file = join(folder, '.gitignore');
   if (!existsSync(file)) tidy(`write ${file}`, () => replaceFile(file, '*\n'));
 }
+
+/** Whether Gameday has rendered the file from a chart, into the `own` folder of a data directory. */
+export function isRendered(file: string): boolean {
+  return new RegExp(`(^|/)(${RegExp.escape(DATA_FOLDER)}|homes/[^/]*-[0-9a-f]{8})/${CHART_FOLDER}/`).test(file);
+}

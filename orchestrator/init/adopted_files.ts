@@ -2,14 +2,17 @@
 
 import { parse, relative, sep } from 'node:path';
 import { stringify } from 'yaml';
+import type { KubernetesChart } from '../../api/kubernetes.ts';
 import { needsRate } from '../inputs/scenario/script_load.ts';
+import { secretValues } from '../inputs/secrets/kubernetes.ts';
 import type { AlertNotJudged } from '../model/scenario.ts';
 import { codeOf } from '../programs/k6/imports.ts';
 import { STAND_IN } from '../programs/k6/own_load.ts';
 import { namedStatuses } from '../programs/k6/statuses.ts';
 import { type Adoption, unfitAlerts } from './adoption.ts';
+import { variableOf } from './chart.ts';
 import { argumentText, type HomeFile, nearestName } from './home.ts';
-import { oneLine } from './script/literal.ts';
+import { Code, oneLine } from './script/literal.ts';
 
 /** With more criteria on lines of their own, manifest and scenario together would exceed 20 lines. */
 const CRITERION_LINES_MAX = 4;
@@ -50,7 +53,7 @@ function manifestText(name: string, home: string, adoption: Adoption, allowsWrit
       file: typeof compose.file === 'string' ? path(compose.file) : compose.file.map(path),
       prometheus: compose.prometheus && path(compose.prometheus),
     },
-    kubernetes: adoption.chart?.field,
+    kubernetes: adoption.chart && withoutSecrets(adoption.chart.field),
     elsewhere: targets && { targets },
     metrics: metrics && { path: metrics.path, job: metrics.job === name ? undefined : metrics.job },
     files: Object.values(files).some(Boolean) ? files : undefined,
@@ -62,6 +65,11 @@ function manifestText(name: string, home: string, adoption: Adoption, allowsWrit
   );
   if (command !== undefined) lines.splice(3, 0, startText(command));
   return `export default {\n${lines.map((line) => `  ${line},\n`).join('')}};\n`;
+}
+
+function withoutSecrets(chart: KubernetesChart) {
+  const read = secretValues(chart.set).map(([key]) => [key, new Code(`process.env.${variableOf(key)} ?? ''`)]);
+  return { ...chart, set: chart.set && { ...chart.set, ...Object.fromEntries(read) } };
 }
 
 /** The node learns its port from `PORT`, as with the template. */

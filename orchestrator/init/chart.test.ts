@@ -2,6 +2,7 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { folderForEachTest } from '../../basics/testing/folders.ts';
+import { adoptedFiles } from './adopted_files.ts';
 import { chartCandidates } from './chart_search.ts';
 import { createHome } from './create_home.ts';
 import type { InitOptions } from './options.ts';
@@ -97,3 +98,34 @@ test.each<[InitOptions, string]>([
   [{ set: { a: 'b' } }, '--values and --set need a Helm chart'],
   [{ service: 'web' }, 'the chart has no Service web'],
 ])('%j is refused', (flags, message) => expect(init(PLAIN, flags)).rejects.toThrow(message));
+
+test('a chart without monitoring is left out beside a command, unless it is named', async () => {
+  const files = { 'k8s/api.yaml': WORKLOAD };
+  expect((await init(files, { command: 'serve' })).manifest).not.toContain('kubernetes');
+  expect((await init(files, { command: 'serve', chart: ['k8s'] })).manifest).toContain('kubernetes');
+});
+
+test("the monitors' namespace counts before that of a dependency", async () => {
+  const { manifest, text } = await init({
+    ...PLAIN,
+    'k8s/monitor.yaml': MONITOR.replace('spec: {', 'spec: { namespaceSelector: { matchNames: [shop] },'),
+    'k8s/rules.yaml': PROMETHEUS_RULE.replace('up{job="api"}', 'pg_up{namespace="databases"}'),
+  });
+  expect(manifest).toContain("namespace: 'shop'");
+  expect(text).toContain('The namespace shop is a guess');
+});
+
+test('a secret value for Helm stays out of the manifest', () => {
+  const set = { 'db.password': 'quince-jelly', 'db.existingSecret': 'db-login', replicas: '2' };
+  const adoption = {
+    script: 'load.js',
+    isScriptNew: true,
+    rules: [],
+    ruleFiles: [],
+    dashboards: [],
+    chart: { field: { set } },
+  };
+  expect(adoptedFiles('shop', directory, adoption as never)[0]!.text).toContain(
+    "{ 'db.password': process.env.CHART_DB_PASSWORD ?? '', 'db.existingSecret': 'db-login', replicas: '2' }",
+  );
+});

@@ -15,6 +15,7 @@ import { type PodTarget, targetsOf } from '../inputs/kubernetes/monitors/targets
 import { isHelmChart, obtainRenderers, type Rendered, renderChart } from '../inputs/kubernetes/render.ts';
 import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
 import { type FileRule, readRuleFile } from '../inputs/rules/file.ts';
+import { secretValues } from '../inputs/secrets/kubernetes.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError } from '../model/error.ts';
 import type { Labels } from '../model/kubernetes.ts';
@@ -113,16 +114,30 @@ async function read(paths: readonly string[], destination: Destination, flags: I
   const rules = rulesOfChart(rendered);
   const values = (field.values ?? []).map((file) => resolve(home, file));
   const unused = helm === undefined || flags.values ? [] : valuesFiles(helm).filter((file) => !values.includes(file));
+  const secrets = secretValues(field.set);
+  // The trial of `init` loads the new manifest.
+  for (const [key, value] of secrets) process.env[variableOf(key)] = value;
   const notes = [
     ...(switches.length > 0
       ? [`The manifest turns on ${listText(switches)}. Make sure that your cluster has that monitoring, too.`]
       : []),
+    ...(field.namespace
+      ? [`The namespace ${field.namespace} is a guess from the monitoring: check \`kubernetes.namespace\`.`]
+      : []),
+    ...secrets.map(
+      ([key]) => `${key} is a secret, so the manifest reads it from ${variableOf(key)}: set that variable.`,
+    ),
     ...(helm !== undefined && rules.length === 0 ? [NO_RULES] : []),
     ...(helm !== undefined && isBelow(helm, home) ? [IN_CHART] : []),
     ...notUsed(unused, '--values', destination),
   ];
   const dashboards = monitoringFiles(rendered).filter(({ kind }) => kind === 'dashboards');
   return { field, paths, values, rendered, rules, dashboards, targets: scrapedBy(rendered, field), notes };
+}
+
+/** Returns the variable from which the manifest reads a secret value for Helm. */
+export function variableOf(key: string): string {
+  return `CHART_${key.replace(/\W+/g, '_').toUpperCase()}`;
 }
 
 function scrapedBy(rendered: Rendered, field: KubernetesChart): Labels[] {

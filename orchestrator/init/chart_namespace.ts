@@ -3,8 +3,10 @@
 import type { KubernetesChart } from '../../api/kubernetes.ts';
 import { rulesOfChart } from '../inputs/kubernetes/monitoring_files.ts';
 import { monitorsOf } from '../inputs/kubernetes/monitors/jobs.ts';
+import { madeUpCluster } from '../inputs/kubernetes/monitors/made_up.ts';
 import { renderChart } from '../inputs/kubernetes/render.ts';
 import { workloadsOf } from '../inputs/kubernetes/workloads.ts';
+import { selects } from '../model/kubernetes.ts';
 import { valuesNamedBy } from './named_labels.ts';
 import type { Destination } from './options.ts';
 
@@ -13,9 +15,17 @@ const OF_THE_CLUSTER = /-system$|^(monitoring|observability|ingress.*|cert-manag
 export async function inExpectedNamespace(chart: KubernetesChart, place: Destination): Promise<KubernetesChart> {
   const render = (each: KubernetesChart) => renderChart(each, place.directory, place.obtaining?.signal);
   const rendered = await render(chart);
-  const ofMonitors = monitorsOf(rendered).flatMap(({ namespaces }) => namespaces ?? []);
+  const { services, pods } = madeUpCluster(rendered);
+  const own = monitorsOf(rendered).filter(({ selector }) =>
+    [...services, ...pods].some(({ metadata }) => selects(selector, metadata.labels)),
+  );
+  const stated = own.flatMap(
+    ({ spec }) => (spec.namespaceSelector as { matchNames?: string[] } | undefined)?.matchNames ?? [],
+  );
+  const ofMonitors = own.flatMap(({ namespaces }) => namespaces ?? []);
   const ofRules = valuesNamedBy(rulesOfChart(rendered), 'namespace').filter((name) => !OF_THE_CLUSTER.test(name));
-  const expected = ofRules.length > 0 ? ofRules : ofMonitors;
+  // A rule may name the namespace of a dependency.
+  const expected = [stated, ofRules].find((names) => names.length > 0) ?? ofMonitors;
   const [namespace] = expected;
   if (namespace === undefined || expected.includes(rendered.namespace)) return chart;
   const moved = workloadsOf((await render({ ...chart, namespace })).objects);

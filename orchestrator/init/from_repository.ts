@@ -4,6 +4,7 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { messageOf } from '../../basics/message_of.ts';
 import { entryOf } from '../inputs/kubernetes/entry.ts';
+import { monitorsOf } from '../inputs/kubernetes/monitors/jobs.ts';
 import { isBelow } from '../inputs/system_files.ts';
 import { GamedayError, hasCode } from '../model/error.ts';
 import { adoptedFiles } from './adopted_files.ts';
@@ -17,6 +18,8 @@ import { gitTopAbove, Repository } from './repository.ts';
 import { summarize } from './summary.ts';
 import { mayHaveMetrics, type WhileRunning, writeTriedHome } from './tried_home.ts';
 import { type CreatedHome, writeFiles } from './writing.ts';
+
+const IDLE_CHART = 'The chart is left out, since it has no monitoring. To run on Kubernetes, name it with --chart.';
 
 /** Either the repository to adopt, or a note that says why the template is written instead. An optional one gives way to the template if it does not fit. */
 type Search = { readonly repository: Repository; readonly isOptional?: true } | { readonly note?: string };
@@ -116,7 +119,10 @@ async function adoptWithChart(
       throw lacksApplication(error) ? ofChart : error;
     });
   }
-  return adopted({ ...wished, chart }).catch((error: unknown) => {
+  // Every run would need Helm for a chart that adds nothing to it.
+  const isIdle =
+    chart && !isNamed && chart.rules.length + chart.dashboards.length + monitorsOf(chart.rendered).length === 0;
+  return adopted(isIdle ? { ...wished, notes: [IDLE_CHART] } : { ...wished, chart }).catch((error: unknown) => {
     const isOfCompose = (wished.compose ?? wished.command ?? wished.targets) === undefined && hasCode(error, 'USAGE');
     if (chart === undefined || !isOfCompose) throw error;
     if (!isNamed && !lacksApplication(error)) {

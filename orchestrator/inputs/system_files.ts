@@ -4,7 +4,7 @@
  */
 import { copyFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
-import { CHART_FOLDER, DATA_FOLDER } from '../files/data_directory.ts';
+import { DATA_FOLDER, isRendered } from '../files/data_directory.ts';
 import type { RunRecord } from '../model/record.ts';
 import { RUNBOOKS } from './project.ts';
 
@@ -43,7 +43,6 @@ function chosenFiles(root: string, record: Origin, directory: RunLocation): OwnF
   const originals = originalFiles(record, home && existsSync(home) ? home : root);
   const { dashboards: copies } = copiedFiles(record, directory.path);
   // The dashboards of a chart are files only after a command has rendered it, which in a new checkout none has.
-  const isRendered = (file: string) => file.includes(`${DATA_FOLDER}/${CHART_FOLDER}/`);
   return {
     ...originals,
     dashboards: originals.dashboards.map((file, place) => (isRendered(file) ? copies[place]! : file)),

@@ -6,9 +6,13 @@ import type { Cli } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 
 function setting(word: string, earlier: InitOptions['set'] = {}): InitOptions['set'] {
-  const [, key, value] = /^([^=]+)=(.*)$/s.exec(word) ?? [];
-  if (key === undefined) throw new InvalidArgumentError('Expected a key and a value, such as metrics.enabled=true.');
-  return { ...earlier, [key]: value! };
+  // As for Helm, a comma ends a value, except after a backslash and in a list such as `{a,b}`.
+  const pairs = (word.match(/(?:=\{[^}]*\}|\\.|[^,])+/gs) ?? ['']).map((pair) => {
+    const [, key, value] = /^([^=]+)=(.*)$/s.exec(pair) ?? [];
+    if (key === undefined) throw new InvalidArgumentError('Expected a key and a value, such as metrics.enabled=true.');
+    return [key, value!.startsWith('{') ? value : value!.replace(/\\(.)/gs, '$1')];
+  });
+  return { ...earlier, ...Object.fromEntries(pairs) };
 }
 
 export function declareInit(command: Command, cli: Cli): void {

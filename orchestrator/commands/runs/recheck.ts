@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import { recheckHistory, withCompletedCheckers } from '../../checking/stored_history.ts';
 import { writeRecord } from '../../context/directory.ts';
 import type { StageInput } from '../../context/options.ts';
-import { CHART_FOLDER } from '../../files/data_directory.ts';
+import { isRendered } from '../../files/data_directory.ts';
 import { ownCheckersOf } from '../../inputs/manifest/own_checkers.ts';
 import { homeHere } from '../../inputs/system_files.ts';
 import { recheckRecoveries } from '../../load/recoveries.ts';
@@ -103,7 +103,7 @@ async function byCurrentRules(context: Context, input: StageInput) {
       `the current rules are those of ${record.manifestFile}, which is not here: run the command in your checkout of that project, or leave out --rules`,
     );
   // Loading the manifest renders its chart again.
-  const isOfChart = record.manifestFile && record.files?.rules.some((file) => file.includes(`/${CHART_FOLDER}/`));
+  const isOfChart = record.manifestFile && record.files?.rules.some(isRendered);
   const { systems } = isOfChart
     ? await contextOf(context, { system: join(home, basename(record.manifestFile!)) })
     : context;

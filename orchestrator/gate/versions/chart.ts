@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
 import { textOrEmpty } from '../../../basics/or_undefined.ts';
+import { helmParts } from '../../inputs/kubernetes/helm.ts';
 import { isHelmChart, KUSTOMIZATIONS, renderChart } from '../../inputs/kubernetes/render.ts';
 import { stableFields } from '../../inputs/kubernetes/values.ts';
 import { workloadsOf } from '../../inputs/kubernetes/workloads.ts';
@@ -11,8 +12,6 @@ import type { Ingredients } from '../../members/types.ts';
 
 /** These only lead to a setting. The first other part of a field's path names it, such as `env` or `replicas`. */
 const WRAPPER = /^(spec|template|jobTemplate|metadata|containers|initContainers|\d+)$/;
-/** A chart may be the whole repository, and only these parts of it are then surely its own. */
-const OF_HELM = ['.', 'Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json', 'templates', 'charts'];
 
 /**
  * A workload is named as in a scenario, and any other object as `Kind/name`.
@@ -43,7 +42,7 @@ export async function chartIngredients(
 
 /** Adds the files and folders of a chart, or those that a kustomization names. */
 function inputsOf(path: string, found = new Set<string>()): Set<string> {
-  if (isHelmChart(path)) return found.union(new Set(OF_HELM.map((name) => join(path, name))));
+  if (isHelmChart(path)) return found.union(new Set(['.', ...helmParts(path)].map((name) => join(path, name))));
   const file = KUSTOMIZATIONS.map((name) => join(path, name)).find((each) => existsSync(each));
   if (file === undefined || found.has(file)) return found.add(file ?? path);
   const words = textOrEmpty(file).match(/[\w./@+-]+/g) ?? [];

@@ -1,6 +1,6 @@
 /** Renders a Helm chart. */
 
-import { cpSync, mkdtempDisposableSync } from 'node:fs';
+import { cpSync, globSync, mkdtempDisposableSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
 import { parse } from 'yaml';
@@ -23,6 +23,11 @@ const BUILT_IN_APIS = [
   ...['Deployment', 'StatefulSet', 'DaemonSet'].map((kind) => `apps/v1/${kind}`),
   ...['batch/v1/CronJob', 'policy/v1/PodDisruptionBudget'],
   ...['autoscaling/v2/HorizontalPodAutoscaler', 'networking.k8s.io/v1/Ingress'],
+];
+
+const OF_HELM = [
+  ...['Chart.yaml', 'Chart.lock', 'requirements.yaml', 'values.yaml', 'values.schema.json', '.helmignore'],
+  ...['templates', 'charts', 'crds', 'files'],
 ];
 
 export async function releaseOf(helm: Renderer, path: string): Promise<string> {
@@ -59,10 +64,19 @@ export async function helmObjects(
   return parts.flatMap((source, index) => (index % 2 === 1 ? objectsIn(parts[index + 1]!, source) : []));
 }
 
+/** Returns the files and folders that Helm needs of a chart, which may be a whole repository. With '' it may need any. */
+export function helmParts(chart: string): string[] {
+  const templates = globSync('templates/**', { cwd: chart }).map((name) => textOrEmpty(join(chart, name)));
+  const read = templates.join('\n').matchAll(/\.Files\b(?:\.\w+ \(?(?:printf )?"(\w[\w.-]*)[/"])?/g);
+  return [...OF_HELM, ...read.map(([, name = '']) => name)];
+}
+
 /** Helm reads every file in a chart's folder, and refuses large ones such as those of runs. */
 function copyWithoutRuns(chart: string) {
   const folder = mkdtempDisposableSync(join(tmpdir(), 'gameday-chart-'));
-  const filter = (path: string) => ![DATA_FOLDER, '.git', 'node_modules'].includes(basename(path));
+  const parts = helmParts(chart);
+  const isPart = (path: string) => path === chart || parts.some((part) => isBelow(join(chart, part), path));
+  const filter = (path: string) => isPart(path) && ![DATA_FOLDER, '.git', 'node_modules'].includes(basename(path));
   cpSync(chart, folder.path, { recursive: true, filter });
   return folder;
 }

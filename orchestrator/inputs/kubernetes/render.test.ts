@@ -1,10 +1,11 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { describe, expect, test } from '@jest/globals';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { folderForEachTest } from '../../../basics/testing/folders.ts';
 import { DataDirectory } from '../../files/data_directory.ts';
 import { completeManifest } from '../manifest/complete.ts';
+import { helmObjects } from './helm.ts';
 import { monitoringFiles, withChartFiles } from './monitoring_files.ts';
 import { renderChart } from './render.ts';
 
@@ -90,6 +91,8 @@ describe('the rules and dashboards of a chart', () => {
     const data = {
       'rules.yml': 'groups:\n- name: a\n  rules:\n  - { alert: A, expr: up == 0 }',
       'loki.yml': 'groups:\n- name: a\n  rules:\n  - alert: A\n    expr: rate({app="a"} |= "error" [1m]) > 0',
+      'logs.yml': 'groups:\n- name: a\n  rules:\n  - alert: A\n    expr: rate({app="a"} | json [1m]) > 0',
+      'lines.yml': 'groups:\n- name: a\n  rules:\n  - alert: A\n    expr: rate({app="a"}[1m]) > 0',
       'grafana.yml': 'apiVersion: 1\ngroups:\n- name: a\n  rules:\n  - alert: A',
       '../../api.json': DASHBOARD,
     };
@@ -98,6 +101,7 @@ describe('the rules and dashboards of a chart', () => {
       object('PrometheusRule', 'empty', { spec: { groups: null } }),
       object('PrometheusRule', 'etcd', { spec: GROUPS }),
       object('ConfigMap', 'files', { data }),
+      object('ConfigMap', 'loki-rules', { data: { 'rules.yml': data['rules.yml'] } }),
     ];
     const sources = {
       'PrometheusRule/api': 'shop/templates/alerts.yaml',
@@ -111,9 +115,9 @@ describe('the rules and dashboards of a chart', () => {
     ]);
   });
 
-  const filesOf = async (kubernetes: { readonly path: string }) => {
+  const filesOf = async (kubernetes: { readonly path: string }, more = {}) => {
     const manifest = completeManifest(
-      { version: 1, name: 'shop', kubernetes, files: { rules: ['own.yml'] } },
+      { version: 1, name: 'shop', kubernetes, ...more, files: { rules: ['own.yml'] } },
       directory,
     );
     return (await withChartFiles(manifest, directory, DataDirectory.named(join(directory, 'data')), {})).files;
@@ -131,5 +135,20 @@ describe('the rules and dashboards of a chart', () => {
     expect(files.scenarios).toBeUndefined();
     expect(() => files.rules).toThrow(/cannot render .*gone does not exist/);
     expect(() => Object.values(files)).toThrow('cannot render');
+    expect(() => files.rules).not.toThrow('remove');
+    const beside = await filesOf({ path: 'gone' }, { compose: { file: 'compose.yaml', services: ['api'] } });
+    expect(() => beside.rules).toThrow('or remove `kubernetes` from the manifest');
   });
+});
+
+test.each([
+  ['.Files.Glob "panels/*"', ['Chart.yaml', 'panels', 'templates']],
+  ['.Files.Get .Values.file', ['Chart.yaml', 'panels', 'src', 'templates']],
+])('Helm gets the parts of a chart around the home that %s may read', async (template, parts) => {
+  const files = { 'Chart.yaml': '', 'templates/a.yaml': template, 'panels/a.json': '', 'src/main.go': '' };
+  const path = join(directory, plain(files).path);
+  const copied: string[] = [];
+  const helm = async (words: readonly string[]) => String(copied.push(...readdirSync(words.at(-1)!)));
+  await helmObjects(helm, { path, release: 'shop', namespace: 'shop' }, path);
+  expect(copied).toEqual(parts);
 });

@@ -7,6 +7,7 @@ import { groupsOf } from '../../model/groups.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { scriptFile } from '../scenario/script_file.ts';
 import { learnFile, learnSecretFilesOf } from './files.ts';
+import { learnObjects, secretValues } from './kubernetes.ts';
 
 /** @param exported is not validated yet, since the message about a mistake may quote a secret */
 export function learnManifest(file: string, exported: unknown): void {
@@ -21,6 +22,9 @@ export function learnManifest(file: string, exported: unknown): void {
   // The manifest may have set variables, or declared some as secret.
   learnProcess();
   secrets.learnData(fields);
+  for (const [key, value] of secretValues(fields.kubernetes?.set)) secrets.add(key, value);
+  for (const [name, stringData] of Object.entries(fields.kubernetes?.secrets ?? {}))
+    learnObjects([{ kind: 'Secret', metadata: { name }, stringData }]);
   learnFile(file);
   learnFile(join(home, '.env'));
 }

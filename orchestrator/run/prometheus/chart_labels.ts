@@ -9,6 +9,17 @@ import { anyOf } from '../../model/jobs.ts';
 import type { Labels } from '../../model/kubernetes.ts';
 import { groupingLabels } from './label_use.ts';
 
+function expressionsOf(rules: readonly FileRule[]) {
+  return rules.map(({ expr }) => readExpression(expr)).filter(({ unreadAt }) => unreadAt === undefined);
+}
+
+/** Returns a test of whether the rules select a label's value. */
+export function askedBy(rules: readonly FileRule[]): (name: string, value: string) => boolean {
+  const matchers = expressionsOf(rules).flatMap((each) => selectorsOf(each).flatMap((selector) => selector.matchers));
+  return (name, value) =>
+    matchers.some((each) => each.label === name && each.operator.startsWith('=') && meets({ [name]: value }, each));
+}
+
 /**
  * Adds the labels that the rules name. The file's own value stays, unless the rules ask only for that of the chart.
  * @param inChart returns the labels that the container has in the cluster
@@ -18,14 +29,13 @@ export function withChartLabels(
   rules: readonly FileRule[],
   inChart: (scrape: Scrape) => Labels,
 ): ScrapePlan {
-  const expressions = rules.map(({ expr }) => readExpression(expr)).filter(({ unreadAt }) => unreadAt === undefined);
+  const expressions = expressionsOf(rules);
   const matchers = expressions.flatMap((each) => selectorsOf(each)).flatMap((selector) => selector.matchers);
   const named = new Set([
     ...matchers.map(({ label }) => label),
     ...expressions.flatMap((each) => [...groupingLabels(each)]),
   ]);
-  const isAsked = (name: string, value: string) =>
-    matchers.some((each) => each.label === name && each.operator.startsWith('=') && meets({ [name]: value }, each));
+  const isAsked = askedBy(rules);
   const addedTo = (scrape: Scrape) =>
     Object.entries(scrape.target?.isProbe ? {} : inChart(scrape)).filter(([name, value]) => {
       const own = scrape.labels[name];

@@ -14,14 +14,15 @@ afterEach(() => void jest.useRealTimers());
 
 const NODE = { index: 0, url: 'http://127.0.0.1:4000', place: { ports: {} }, member: { group: 'node' } };
 
-function scrapesOf(objects: readonly object[], more: Partial<Cluster> = {}, path = '/metrics') {
+function scrapesOf(objects: readonly object[], more: Partial<Cluster> = {}, path = '/metrics', asked: string[] = []) {
   const manifest = { name: 'system', metrics: { path }, kubernetes: { path: 'chart' } };
   const record = { faults: [], undiscovered: [] };
   const journal = { record, directory: { path: folder }, update: (fields: object) => Object.assign(record, fields) };
   const context = { options: { loaded: { manifest } }, journal } as unknown as RunContext;
   const cluster = { all: [NODE], nodes: [NODE], ...more } as unknown as Cluster;
   mkdirSync(join(folder, 'prometheus/targets'), { recursive: true });
-  return { record, scrapes: new ChartScrapes(cluster, chartOf(...objects), [], context) };
+  const rules = asked.map((job) => ({ expr: `up{job="${job}"}` })) as never;
+  return { record, scrapes: new ChartScrapes(cluster, chartOf(...objects), rules, context) };
 }
 
 function written(scrapes: ChartScrapes): string[] {
@@ -54,6 +55,12 @@ test('without a monitor, a node is scraped as the manifest says', () => {
   const { scrapes } = scrapesOf(API);
   expect(scrapes.listed[0]!.labels).toMatchObject({ job: 'system', namespace: 'shop' });
   expect(written(scrapes)).toEqual(['system http://127.0.0.1:4000/metrics']);
+});
+
+test("a node keeps the manifest's job if the rules ask only for that", () => {
+  const jobWith = (...asked: string[]) =>
+    scrapesOf([...API, MONITOR], {}, '/metrics', asked).scrapes.listed[0]!.labels.job;
+  expect([jobWith('system'), jobWith('system', 'api'), jobWith()]).toEqual(['system', 'api', 'api']);
 });
 
 function inPods(objects: readonly object[]) {

@@ -51,7 +51,7 @@ export class ChartScrapes {
     this.#rules = rules;
     this.#targets = scrapedPods
       ? targetsOfPods(cluster, manifest, scrapedPods)
-      : targetsOfMembers(cluster, manifest, rendered);
+      : targetsOfMembers(cluster, manifest, rendered, rules);
   }
 
   get listed(): Expected[] {

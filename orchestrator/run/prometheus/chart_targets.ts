@@ -2,15 +2,18 @@
 
 import type { KubernetesChart } from '../../../api/kubernetes.ts';
 import type { SystemManifest } from '../../../api/system.ts';
+import { rulesOfChart } from '../../inputs/kubernetes/monitoring_files.ts';
 import type { ScrapeJob } from '../../inputs/kubernetes/monitors/jobs.ts';
 import { madeUpCluster, podsOfMembers } from '../../inputs/kubernetes/monitors/made_up.ts';
 import { jobsOfChart, mainTarget } from '../../inputs/kubernetes/monitors/plan.ts';
 import { addressOf, seriesLabels, targetsOf } from '../../inputs/kubernetes/monitors/targets.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
 import { isApplication } from '../../inputs/kubernetes/roles.ts';
+import type { FileRule } from '../../inputs/rules/file.ts';
 import type { ScrapedPods, TargetGroup } from '../../members/scraping.ts';
 import type { Cluster } from '../../members/types.ts';
 import type { KubernetesObject, Labels } from '../../model/kubernetes.ts';
+import { askedBy } from './chart_labels.ts';
 import { memberTarget } from './scrape.ts';
 
 export interface ChartTarget {
@@ -48,8 +51,16 @@ export function labelsInChart(cluster: Cluster, manifest: SystemManifest, render
 }
 
 /** A member has one page of metrics, which stands for one port of its pod. */
-export function targetsOfMembers(cluster: Cluster, manifest: SystemManifest, rendered: Rendered): ChartTargets {
+export function targetsOfMembers(
+  cluster: Cluster,
+  manifest: SystemManifest,
+  rendered: Rendered,
+  rules: readonly FileRule[],
+): ChartTargets {
   const { jobs, members } = membersAsPods(cluster, rendered, manifest.kubernetes!);
+  // A rule of the chart must find its job in the chart, as it must in the cluster.
+  const ofChart = rulesOfChart(rendered).map(({ expr }) => expr);
+  const [isAsked, isAskedOutside] = [askedBy(rules), askedBy(rules.filter(({ expr }) => !ofChart.includes(expr)))];
   const targets = cluster.all.flatMap(({ index: position }): ChartTarget[] => {
     const plain = plainTarget(cluster, position, manifest);
     if (plain === undefined) return [];
@@ -62,9 +73,10 @@ export function targetsOfMembers(cluster: Cluster, manifest: SystemManifest, ren
       const { __address__, __scheme__ = 'http', instance } = plain;
       const request = Object.entries(plain).filter(([name]) => /^__(param_|metrics_path)/.test(name) && !keepsPaths);
       const place = { __address__, __scheme__, ...(labels.instance === labels.__address__ && { instance }) } as Labels;
+      const keepsJob = plain.job && isAskedOutside('job', plain.job) && !isAsked('job', labels.job ?? '');
       return {
         job,
-        labels: { ...labels, ...Object.fromEntries(request), ...place },
+        labels: { ...labels, ...Object.fromEntries(request), ...place, ...(keepsJob && { job: plain.job! }) },
         position,
         isMain: labels === main.labels,
       };

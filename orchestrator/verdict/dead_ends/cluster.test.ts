@@ -1,9 +1,11 @@
 import { expect, test } from '@jest/globals';
 import { clusterAlertNotes } from '../../inputs/kubernetes/monitors/problems.ts';
+import { parseSelector } from '../../inputs/rules/expression.ts';
 import { rulesYaml } from '../../inputs/rules/file.ts';
 import { parseRules } from '../../inputs/rules/rule_set.ts';
 import { clusterReason } from './cluster.ts';
 import type { Probe } from './probe.ts';
+import { whyNoSeries } from './selector.ts';
 
 function rulesOf(expr: string) {
   const text = rulesYaml({ groups: [{ name: 'shop', rules: [{ alert: 'A', expr }] }] });
@@ -35,6 +37,7 @@ test.each([
   ['kube_pod_container_status_waiting_reason > 0', ON_KUBERNETES],
   ['container_ships_total > 0', []],
   ['node_load1 > 4', ['node_load1']],
+  ['machine_state{state="typo"} > 0', ['machine_state']],
 ])('%s is judged as any other alert', async (expr, names) => {
   expect(await reasonOf(expr, names)).toBeUndefined();
 });
@@ -43,4 +46,18 @@ test('a firing stands unless the lack may have caused it', async () => {
   expect(await reasonOf('errors > 0 or kube_job_failed > 0', ['errors'], true)).toBeUndefined();
   expect(await reasonOf('errors > 0 unless kube_job_failed > 0', ['errors'], true)).toBeDefined();
   expect(await reasonOf('(sum(kube_pod_status_ready) or vector(0)) < 1', [], true)).toBeDefined();
+});
+
+test.each([
+  ['kube_pod_container_status_waiting_reason{namespace="shop", container="api", reason="CrashLoopBackOff"}', true],
+  ['kube_pod_status_reason{pod=~"api.*"}', true],
+  ['kube_pod_container_status_waiting_reason{namespace="typo"}', false],
+  ['kube_pod_container_status_last_terminated_reason{pod=~"oldname.*", reason="Error"}', false],
+  ['kube_pod_container_resource_limits', false],
+])('whether %s may appear with the first failure: %s', async (text, mayAppear) => {
+  const names = ['kube_pod_info', 'kube_pod_container_status_ready'];
+  const pod = { namespace: 'shop', pod: 'api-1', container: 'api' };
+  const seriesOfMetric = async (name: string) => (names.includes(name) ? [pod] : []);
+  const probe = { names: async () => names, hasSeries: async () => false, series: seriesOfMetric, seriesOfMetric };
+  expect((await whyNoSeries(probe as unknown as Probe, parseSelector(text)))!.kind === 'no errors').toBe(mayAppear);
 });

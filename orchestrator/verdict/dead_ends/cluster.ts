@@ -21,7 +21,8 @@ export async function clusterReason(
   const selectors = own.flatMap((rule) => rawSelectors(rule, rules));
   const hasSeries = await Promise.all(selectors.map(({ text }) => probe.hasSeries(text)));
   const [lacking] = selectors.flatMap((selector, place) => {
-    const need = hasSeries[place] ? undefined : clusterNeed(selector);
+    const hasMetric = selector.name !== 'up' && names.includes(selector.name ?? '');
+    const need = hasSeries[place] || hasMetric ? undefined : clusterNeed(selector);
     const isPresent =
       need?.isOnKubernetes && names.includes(need.program === CADVISOR ? 'container_last_seen' : 'kube_pod_info');
     return need === undefined || isPresent ? [] : need;

@@ -40,9 +40,8 @@ export async function whyNoSeries(probe: Probe, selector: Selector, sources?: So
   if (await probe.hasSeries(text)) return undefined;
   if (name === null) return withHarmless({ kind: 'lack', text: `no series matches \`${text}\`` });
   const ofMetric = await probe.seriesOfMetric(name);
-  const isOfState = isKubeMetricOfRun(name) && (ofMetric.length === 0 || name.endsWith('_reason'));
-  if (isOfState && (await probe.names()).includes('kube_pod_info'))
-    return withHarmless({ kind: 'no errors', text: `no object was in the state that \`${text}\` selects` });
+  const ofState = (ofMetric.length === 0 || name.endsWith('_reason')) && (await whyNoState(probe, name, selector));
+  if (ofState) return withHarmless(ofState);
   // Two programs may export one name with different labels.
   const ofTargets = ofMetric.filter(isOfTargets(selector));
   const noTarget = sources && (await lackOfTarget(probe, selector, sources));
@@ -54,6 +53,20 @@ export async function whyNoSeries(probe: Probe, selector: Selector, sources?: So
   if (ofMetric.length === 0) return { ...(await whyNoMetric(probe, name, selector)), lack };
   const replaced = await whyJobReplaced(probe, name, selector, ofMetric);
   return withHarmless({ ...(replaced ?? whyNoLabels(name, selector, ofMetric)), lack });
+}
+
+/** Some series of kube-state-metrics exist only while an object is in a state. The object itself must exist. */
+async function whyNoState(probe: Probe, name: string, selector: Selector): Promise<NoSeries | undefined> {
+  if (!isKubeMetricOfRun(name) || !/_reason$|_last_terminated_|_deletion_|_job_(failed|complete)$/.test(name))
+    return undefined;
+  const [, kind, container] = /^(kube_[a-z]+)(_(?:init_)?container)?/.exec(name)!;
+  const objects = await probe.seriesOfMetric(container ? `${kind}${container}_status_ready` : `${kind}_info`);
+  const matchers = selector.matchers.filter(({ label }) => /^(namespace|pod|container|job_name)$/.test(label));
+  if (objects.some(meetsAll(matchers)))
+    return { kind: 'no errors', text: `no object was in the state that \`${selector.text}\` selects` };
+  if (objects.length === 0) return undefined;
+  const found = whyNoLabels(name, { ...selector, matchers }, objects);
+  return found.kind === 'no errors' ? { ...found, kind: 'lack' } : found;
 }
 
 /** At home a label has other values, and the series of a failure come with the first one. */

@@ -25,7 +25,9 @@ test('events stay where they are', () => {
 
 test("three samples of a container's memory may be a warm-up, however much they rise", () => {
   const rising = (second: number) => sampled(second) - 90;
-  const growthOf = (name: string) => growthIn([trackOf(name, rising)], { from: 0, to: 40 }, 1000, false);
+  const growthOf = (name: string, isOfCluster = true) =>
+    growthIn([{ ...trackOf(name, rising), isOfCluster }], { from: 0, to: 40 }, 1000, false);
   expect(growthOf('container_memory_working_set_bytes').warmingUp.size).toBe(1);
+  expect(growthOf('container_memory_working_set_bytes', false).warmingUp.size).toBe(0);
   expect(growthOf('process_resident_memory_bytes').warmingUp.size).toBe(0);
 });

@@ -41,7 +41,7 @@ export function growthIn(tracks: readonly Track[], window: Window, tickMs: numbe
     if (slope === 0 || goesOn) continue;
     const isSlight = levels.at(-1)! < (1 + WARM_UP_SHARE_MAX) * levels[Math.floor(levels.length / 2)]!;
     // The few samples that cAdvisor takes in that time have no shape, and the first is from before the load.
-    const isCoarse = name.startsWith('container_');
+    const isCoarse = track.isOfCluster && name.startsWith('container_');
     (mayWarmUp && (isCoarse || (smooth === 0 && isSlight)) ? warmingUp : possible).set(track, slope);
   }
   return { assumed, possible, warmingUp };

@@ -70,7 +70,7 @@ export class Lengthened {
    */
   static async open(reader: RuleReader, rules: RuleSet, record: RunRecord): Promise<Lengthened> {
     const realTime = reader.options;
-    const measured = new Measured(realTime, record.isCounter ?? {});
+    const measured = new Measured(realTime, record);
     const haveClientsFailed = record.incidents?.some(
       ({ cause, symptoms }) => cause !== 'fault' && (symptoms.includes('errors') || symptoms.includes('no answers')),
     );
@@ -161,7 +161,7 @@ export class Lengthened {
     const { realTime, schedule } = this.#around;
     const pushers = await this.#pushes.of(rawSelectors(rule, realTime.rules));
     if (pushers.length === 0) return this.#around;
-    const measured = new Measured(realTime, this.#record.isCounter ?? {}, pushers);
+    const measured = new Measured(realTime, this.#record, pushers);
     const own = { loading: measured.pushedPart(schedule.loading), scrapeMs: measured.ticks.grid.stepMs };
     return { ...this.#around, measured, schedule: { ...schedule, ...own } };
   }

@@ -3,6 +3,7 @@
 import { analysisOf } from '../../inputs/rules/analysis.ts';
 import { parseExpression, parseSelector } from '../../inputs/rules/expression.ts';
 import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
+import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
 import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
@@ -14,7 +15,7 @@ import { isFrom, type Pusher, SDK_INTERVAL_MS, silenceMsMax } from '../pushes.ts
 import { type RuleReaderOptions, tolerated } from '../rule_reader.ts';
 import { withSpreadSteps } from './coarse_tracks.ts';
 import { asPushed } from './pushed_tracks.ts';
-import { type KindHints, Ticks, type Track, toTracks } from './tracks.ts';
+import { Ticks, type Track, toTracks } from './tracks.ts';
 
 /** The most scrapes before the load that are read. */
 const IDLE_TICKS = 6;
@@ -32,7 +33,7 @@ export interface ErrorsAbsent {
 export class Measured {
   readonly ticks: Ticks;
   readonly #options: RuleReaderOptions;
-  readonly #isCounter: KindHints['isCounter'];
+  readonly #record: RunRecord;
   readonly #pushers: readonly Pusher[];
   readonly #series = new Map<string, Promise<MatrixSeries[]>>();
   readonly #probe: Probe;
@@ -41,13 +42,13 @@ export class Measured {
    * @param options those of the reader in real time, whose recording rules are computed
    * @param pushers those of the series that will be read. No tick is shorter than their intervals.
    */
-  constructor(options: RuleReaderOptions, isCounter: KindHints['isCounter'], pushers: readonly Pusher[] = []) {
+  constructor(options: RuleReaderOptions, record: RunRecord, pushers: readonly Pusher[] = []) {
     const { loading, window, scrapeIntervalMs } = options.run;
     const pushedMs = pushers.map(({ intervalMs = SDK_INTERVAL_MS }) => intervalMs);
     const stepMs = Math.max(scrapeIntervalMs, options.rules.evaluationIntervalMs, ...pushedMs);
     this.ticks = new Ticks({ fromMs: loading.from - IDLE_TICKS * stepMs, toMs: window.to, stepMs });
     this.#options = options;
-    this.#isCounter = isCounter;
+    this.#record = record;
     const rewrite = (expr: string) => judgedExpression(parseExpression(expr), options.rules);
     this.#probe = new Probe({ api: options.api, span: options.data, rewrite });
     this.#pushers = pushers;
@@ -79,11 +80,12 @@ export class Measured {
     for (const selector of selectors.filter((each) => !this.#series.has(each)))
       this.#series.set(selector, this.#options.api.queryRange(selector, this.ticks.grid));
     const found = (await Promise.all(selectors.map((selector) => this.#series.get(selector)!))).flat();
-    const hints = { isCounter: this.#isCounter, rated: new Set(rated) };
+    const hints = { isCounter: this.#record.isCounter ?? {}, rated: new Set(rated) };
+    const isOfCluster = this.#record.kubernetes !== undefined;
     const distinct = new Map(found.map((series) => [keyOf(series.labels), series]));
     return [...distinct.values()].flatMap((series) => {
       const pusher = this.#pushers.find((each) => isFrom(series.labels, each));
-      const tracks = toTracks(series, this.ticks, hints);
+      const tracks = toTracks(series, this.ticks, hints).map((track) => ({ ...track, isOfCluster }));
       return tracks.map((track) => (pusher ? asPushed(track, pusher, this.ticks) : withSpreadSteps(track, this.ticks)));
     });
   }

@@ -31,6 +31,8 @@ export interface Track {
   readonly isSigned?: true;
   /** Set for a pushed series: the time between two of its samples at home. */
   readonly pushedAtHomeMs?: number;
+  /** Whether the run was on Kubernetes, where the series `container_*` are those of cAdvisor. */
+  readonly isOfCluster?: boolean;
 }
 
 export interface KindHints {

@@ -93,3 +93,13 @@ test('a monitor that may have targets at home is not dead', () => {
   expect(mistakesIn([deployment('api'), byRole, serviceMonitor()])).toMatchObject([{ isDead: false }]);
   expect(mistakesIn([...API, twoPorts])).toEqual([{ cause: expect.stringContaining('jmx'), isDead: false }]);
 });
+
+test("a monitor for another chart's Service is not dead because a Service has a port of that name", () => {
+  const web = [deployment('web'), service('web')];
+  const beside = (labels: object) => mistakesIn([...API, ...web, serviceMonitor(), serviceMonitor(selecting(labels))]);
+  const warning = [{ cause: expect.any(String), isDead: false }];
+  expect(beside({ app: 'keycloak' })).toEqual(warning);
+  expect(mistakesIn([...web, serviceMonitor(selecting({ 'app.kubernetes.io/instance': 'sso' }))])).toEqual(warning);
+  expect(beside({ app: 'shop-web' })).toMatchObject([{ isDead: true }]);
+  expect(beside({ app: 'web', tier: 'front' })).toMatchObject([{ isDead: true }]);
+});

@@ -38,6 +38,7 @@ interface Surroundings extends Discoverable {
 
 /** The ports of the proxies that service meshes add to a pod. */
 const INJECTED_PORT = /envoy|istio|linkerd|dapr/;
+const RELEASE_LABEL = /(^|\/)(instance|release)$/;
 /** The API groups whose objects are known to make no Service and no pod of another kind. */
 const PLAIN_GROUP = /^(v1$|apps\/|batch\/|policy\/|autoscaling\/)|\.k8s\.io\//;
 
@@ -100,7 +101,9 @@ function wrongLabels(monitor: Monitor, candidates: readonly Chosen[], around: Su
     const hasPort = hasTargets(meantFor(each), { pods, services: [each as Named<Service>] });
     return hasPort || pods.some(({ metadata }) => selects(selector, metadata.labels));
   };
-  const nearest = nearestTo(selector.matchLabels, candidates.filter(isMeant));
+  const possible = candidates.filter(isMeant);
+  const related = possible.filter((each) => isRelated(selector, each, around));
+  const nearest = nearestTo(selector.matchLabels, related.length > 0 ? related : possible);
   if (nearest === undefined) return undefined;
   const expressions = selector.matchExpressions?.map(
     ({ key, operator, values }) => `${key} ${operator} ${values ?? ''}`,
@@ -108,7 +111,22 @@ function wrongLabels(monitor: Monitor, candidates: readonly Chosen[], around: Su
   const wanted = [...pairs(selector.matchLabels), ...(expressions ?? [])].join(', ').trim();
   const noun = nearest.kind === 'Pod' ? 'pod' : 'Service';
   const cause = `it selects ${wanted}, which no ${noun} has. ${adviceFor(nearest, selector.matchLabels)}`;
-  return { cause, isDead: true, mended: meantFor(nearest) };
+  const isOfOtherRelease = Object.entries(selector.matchLabels ?? {}).some(
+    ([key, value]) => RELEASE_LABEL.test(key) && value !== around.rendered.release,
+  );
+  const isDead = related.length > 0 || (around.scraped.size === 0 && !isOfOtherRelease);
+  return isDead ? { cause, isDead, mended: meantFor(nearest) } : { cause, isDead };
+}
+
+/** Whether more than the name of a port says that the selector is meant for the object. */
+function isRelated(selector: Monitor['selector'], chosen: Chosen, around: Surroundings): boolean {
+  const isSimilar = ([key, value]: [string, string]) => {
+    const [wanted, own] = [String(value), String(chosen.metadata.labels?.[key] ?? '')];
+    if (wanted === '' || own === '' || key.endsWith('managed-by')) return false;
+    return RELEASE_LABEL.test(key) ? own === wanted : own.includes(wanted) || wanted.includes(own);
+  };
+  const selectsPods = podsOf(chosen, around).some(({ metadata }) => selects(selector, metadata.labels));
+  return selectsPods || Object.entries(selector.matchLabels ?? {}).some(isSimilar);
 }
 
 /** Says how the nearest object differs from a selector. */
