@@ -37,3 +37,6 @@ export const RESULTS_SEEN_MS = 7000;
 
 /** Prometheus hands on a changed list of targets only every 5 s, and then waits for the target's turn. */
 export const REDISCOVERY_MS = 7000;
+
+/** The default of prometheus-operator, for scrapes and for rules. */
+export const OPERATOR_INTERVAL_MS = 30_000;

@@ -14,7 +14,7 @@ import type { Cluster } from '../../members/types.ts';
 import type { NodeRecord } from '../../model/members.ts';
 import { scrapedMembers } from '../../model/membership.ts';
 import { RUN_FILES, type RunRecord } from '../../model/record.ts';
-import { REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { OPERATOR_INTERVAL_MS, REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import { type ChartTarget, type ChartTargets, targetsOfMembers, targetsOfPods } from './chart_targets.ts';
 import type { Routes } from './proxy/main.ts';
 import { proxiedAddress, REPEATABLE } from './proxy/start.ts';
@@ -23,8 +23,6 @@ import type { Expected } from './team_start.ts';
 
 const TARGETS = 'targets/chart.json';
 const POLL_MS = 200;
-/** The operator's default, for scrapes and for rules. */
-const OPERATOR_INTERVAL_MS = 30_000;
 /** The job of the targets that no monitor has. The cluster's pages name the namespace and the pod of each series. */
 const [ADDED, OF_CLUSTER] = [{ job_name: 'members' }, { job_name: 'cluster', honor_labels: true }];
 /** A pod shares these labels with the one that replaces it. */

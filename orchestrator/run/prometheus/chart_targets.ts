@@ -6,7 +6,7 @@ import { rulesOfChart } from '../../inputs/kubernetes/monitoring_files.ts';
 import type { ScrapeJob } from '../../inputs/kubernetes/monitors/jobs.ts';
 import { madeUpCluster, podsOfMembers } from '../../inputs/kubernetes/monitors/made_up.ts';
 import { jobsOfChart, mainTarget } from '../../inputs/kubernetes/monitors/plan.ts';
-import { addressOf, seriesLabels, targetsOf } from '../../inputs/kubernetes/monitors/targets.ts';
+import { addressOf, targetsOf } from '../../inputs/kubernetes/monitors/targets.ts';
 import type { Rendered } from '../../inputs/kubernetes/render.ts';
 import { isApplication } from '../../inputs/kubernetes/roles.ts';
 import type { FileRule } from '../../inputs/rules/file.ts';
@@ -42,11 +42,11 @@ function membersAsPods({ all, nodes }: Cluster, rendered: Rendered, chart: Kuber
   return { jobs, members: pods.map((pod) => pod && { pod, targets: targetsOf(jobs, { services, pods: [pod] }) }) };
 }
 
-/** Returns the labels that each member's series have in the team's cluster. */
+/** Returns the labels that each member's target has in the team's cluster. */
 export function labelsInChart(cluster: Cluster, manifest: SystemManifest, rendered: Rendered): Labels[] {
   return membersAsPods(cluster, rendered, manifest.kubernetes!).members.map((member) => {
     const main = member && mainTarget(member.targets, manifest.metrics?.path);
-    return main ? seriesLabels(main.labels) : labelsOfPod(member?.pod);
+    return main?.labels ?? labelsOfPod(member?.pod);
   });
 }
 

@@ -81,7 +81,9 @@ test("the targets of the team's file get the labels that the chart's rules ask f
     isStopped: () => false,
     positionOf: () => 0,
   };
-  const inChart = [{ job: 'shop-api', namespace: 'shop', pod: 'shop-api-0', instance: '192.0.2.1:80' }];
+  const inChart = [
+    { job: 'shop-api', namespace: 'shop', pod: 'shop-api-0', instance: '192.0.2.1:80', __scrape_interval__: '15s' },
+  ];
   const labelsFor = (...expressions: string[]) => {
     const team = new TeamScrapes(
       containers,
@@ -94,6 +96,9 @@ test("the targets of the team's file get the labels that the chart's rules ask f
     const [{ labels, target }] = team.listed as [(typeof team.listed)[number]];
     const byPrometheus = relabelled({ job: 'app', __address__: 'api:80' }, mappings(target!.job.relabel_configs));
     expect({ ...byPrometheus, instance: 'api:80' }).toEqual({ ...labels, __address__: 'api:80' });
+    expect(team.facts([]).teamIntervals!.byJob).toEqual(
+      labels.job === 'app' ? { app: 60_000 } : { 'shop-api': 15_000 },
+    );
     return labels;
   };
   expect(labelsFor('up{job="shop-api", namespace="shop"}')).toEqual({

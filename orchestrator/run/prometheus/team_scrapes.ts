@@ -26,7 +26,7 @@ import type { Labels } from '../../model/kubernetes.ts';
 import type { NodeRecord } from '../../model/members.ts';
 import type { RunRecord } from '../../model/record.ts';
 import { pathLabels } from '../../model/scrape_targets.ts';
-import { REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
+import { OPERATOR_INTERVAL_MS, REDISCOVERY_MS, scrapeTimes } from '../../model/scrape_times.ts';
 import type { Span } from '../../model/verdict.ts';
 import { withChartLabels } from './chart_labels.ts';
 import type { Routes } from './proxy/main.ts';
@@ -50,6 +50,7 @@ const SEEN_DOWN_MS = 2500;
 
 export class TeamScrapes {
   readonly #plan: ScrapePlan;
+  readonly #inChart: (scrape: Scrape) => Labels;
   readonly #containers: ScrapedContainers;
   readonly #hosts: Hosts;
   readonly #metrics: SystemMetrics | undefined;
@@ -83,7 +84,8 @@ export class TeamScrapes {
     this.#rules = rules;
     this.#onReturn = onReturn;
     const plan = planScrapes(scrapeSources, this.#hosts, nodes);
-    this.#plan = withChartLabels(plan, rules, (scrape) => inChart[containers.positionOf(scrape) ?? -1] ?? {});
+    this.#inChart = (scrape) => inChart[containers.positionOf(scrape) ?? -1] ?? {};
+    this.#plan = withChartLabels(plan, rules, this.#inChart);
   }
 
   get listed(): readonly Listed[] {
@@ -107,9 +109,7 @@ export class TeamScrapes {
   ): Pick<RunRecord, 'nodes' | 'teamIntervals' | 'teamPrometheusVersion' | 'unscraped'> {
     const { evaluationMs, scrapeMs, container } = this.#containers.layout.scrapeSources.file!;
     const { scrapes, leftOut } = this.#plan;
-    const byJob = scrapes.flatMap(({ labels, target }) =>
-      target ? [[labels.job, timesAtHome(target.relabelled).intervalMs]] : [],
-    );
+    const byJob = scrapes.flatMap((each) => (each.target ? [[each.labels.job, this.#intervalAtHome(each)]] : []));
     return {
       nodes: nodes.map((node) => {
         const target = scrapes.find((scrape) => scrape.node === node.index)?.labels;
@@ -119,6 +119,14 @@ export class TeamScrapes {
       teamPrometheusVersion: container.version,
       unscraped: leftOut.length === 0 ? undefined : leftOut,
     };
+  }
+
+  /** A job that the chart has too is scraped in the cluster, where the file does not apply. */
+  #intervalAtHome(scrape: Scrape): number {
+    const inChart = this.#inChart(scrape);
+    const ofFile = timesAtHome(scrape.target!.relabelled).intervalMs;
+    if (inChart.job !== scrape.labels.job) return ofFile;
+    return inChart.__scrape_interval__ ? timesAtHome(inChart).intervalMs : Math.min(ofFile, OPERATOR_INTERVAL_MS);
   }
 
   /** Writes the jobs. The returned function adds them to the run's configuration. */
