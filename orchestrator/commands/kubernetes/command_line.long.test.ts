@@ -1,7 +1,7 @@
 /** What is refused, or exported, without a look at a cluster. */
 import { expect, test } from '@jest/globals';
 import { parseAllDocuments } from 'yaml';
-import { chooseOverlay } from '../../backends/kubernetes/overlay.ts';
+import { chooseOverlay } from '../../backends/kubernetes/overlay_folder.ts';
 import { serviceDomain } from '../../backends/kubernetes/pods/domain.ts';
 import { commandLine, root } from '../testing/command_line.ts';
 
