@@ -9,8 +9,7 @@ import { dataFoldersOf, type WithContainers } from '../model/containers.ts';
 import { type AllDependencies, findDependencies } from '../model/dependencies.ts';
 import { GamedayError } from '../model/error.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
-import { FAULT_LENGTHS_MS } from './fault_length.ts';
-import { type Experiment, ROW_KINDS, ROWS, type RowKind, rowName } from './row_kinds.ts';
+import { type Experiment, FAULT_LENGTHS_MS, ROW_KINDS, ROWS, type RowKind, rowName } from './row_kinds.ts';
 
 export interface PlannedRow extends Experiment {
   /** Its fault as a scenario writes it, without a name and times. Absent if it has only a load. */

@@ -1,10 +1,8 @@
 /** Decides whether a row is run again with a longer fault. Only the judge can tell whether a fault was long enough. Pure. */
 
 import type { AlertIfFaultLasted } from '../model/verdict.ts';
+import { FAULT_LENGTHS_MS } from './row_kinds.ts';
 import type { AuditRow } from './rows.ts';
-
-/** The last one reaches beyond the timeouts of k6 and of most proxies, which are 60 s. */
-export const FAULT_LENGTHS_MS = [8000, 30_000, 90_000] as const;
 
 /** Matches the reasons of `verdict/lengthen/` that ask for a longer fault. */
 const ASKS_FOR_TIME = /\ba fault of \d|\bto extrapolate from it$/;

@@ -30,6 +30,9 @@ export interface RowSpec {
   readonly loadMs?: number;
 }
 
+/** The last one reaches beyond the timeouts of k6 and of most proxies, which are 60 s. */
+export const FAULT_LENGTHS_MS = [8000, 30_000, 90_000] as const;
+
 /** Memory that grows is told from a warm-up only after two minutes. */
 export const GROWTH_MS = 150_000;
 

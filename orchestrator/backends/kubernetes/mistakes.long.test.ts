@@ -57,7 +57,7 @@ test('without rights, all that are missing are listed before anything is made', 
   await fails(
     playground.deploy('kv/smoke', '--namespace', namespace),
     4,
-    /you are missing permissions in the namespace.*\n {2}statefulsets.apps: create, .*delete/s,
+    /you are missing permissions in the namespace.*\n +statefulsets.apps: create, .*delete/s,
   );
 });
 
