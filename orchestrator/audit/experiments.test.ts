@@ -42,6 +42,12 @@ test('names the permission that a row lacks, and plans the others', () => {
   expect(rows.map(rowName)).toContain('api-rollout');
 });
 
+test('looks for no leaks in members that it cannot measure', () => {
+  const remote = { ...ANYWHERE, abilities: { ...ANYWHERE.abilities, local: 'the load runs in a pod' } };
+  expect(derived({}, remote).leftOut.map(({ name }) => name)).toContain('growth');
+  expect(derived({}).rows.map(rowName)).toContain('growth');
+});
+
 test('keeps a dependency down for longer than the liveness probes wait, unless the user says how long', () => {
   const only = ['db-pause', 'db-kill'];
   expect(derived({ only }).rows.map(({ faultMs }) => faultMs)).toEqual([undefined, 34_000]);

@@ -131,6 +131,8 @@ function whySenseless({ service, fault }: Experiment, found: AllDependencies): s
 
 function whyUnsupported({ fault }: Experiment, strike: PlannedRow['strike'], { base: { manifest }, place }: Project) {
   if (fault === 'capacity') return whyNot(place, 'capacity');
+  if (fault === 'growth' && place.abilities.local !== true)
+    return 'Gameday does not measure the memory, descriptors and threads of these members: use the processes or compose backend';
   const kind = FAULT_KINDS.find((each) => strike?.[each] !== undefined);
   if (kind === undefined) return undefined;
   const missing = missingFor(kind, manifest, place);
