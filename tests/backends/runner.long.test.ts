@@ -86,7 +86,7 @@ test('--dependencies finds the node that never connects to its database again', 
 test('a new pod during a partition keeps the run from passing', async () => {
   const faults = [
     { name: 'cut', at: '3s', partition: 'db', heal_after: '30s' },
-    { name: 'again', at: '6s', restart: 'node:0' },
+    { name: 'again', at: '6s', restart: 'node:0', heal_after: '1s' },
   ];
   const words = await planted('lost-writes', { name: 'none', hasDatabase: true, seconds: 35, faults });
   const { stdout, stderr } = await playground.run('run', ...words, '--rate', '3/s');
