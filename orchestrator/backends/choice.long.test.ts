@@ -37,7 +37,7 @@ test.each([
   [{ backend: 'processes', mode: 'exact' }, '--mode cannot be used with --backend processes'],
   [{ prometheus: 'http://h', targets }, '--prometheus cannot be used with --targets'],
   [{ since: 1 }, '--since needs --prometheus'],
-  [{ context: 'prod' }, '--context needs --backend kubernetes'],
+  [{ namespace: 'prod' }, '--namespace needs --context'],
 ])('%j is refused', (flags: object, message) => {
   expect(() => new BackendChoice(flags, host)).toThrow(expect.objectContaining({ code: 'USAGE', message }));
 });

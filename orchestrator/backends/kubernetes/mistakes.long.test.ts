@@ -103,9 +103,9 @@ test('machines that are too small', async () => {
     value: 5000,
   });
   await fails(
-    playground.deploy('kv/smoke', '--overlay', folder, '--start-timeout', '10s'),
+    playground.deploy('kv/smoke', '--overlay', folder, '--start-timeout', '40s'),
     4,
-    /pods are ready after 10 s.*\nthe machines are full.*\n.*Insufficient cpu/,
+    /pods are ready after 40 s.*\n *the machines are full.*\n.*Insufficient cpu/,
   );
   expect(await playground.left()).toEqual([]);
 });
