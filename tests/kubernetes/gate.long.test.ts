@@ -19,7 +19,7 @@ afterAll(() => project.remove());
 cpSync(join(import.meta.dirname, 'testing/shop'), join(project.repository, 'chart'), { recursive: true });
 project.commit('Add the chart');
 
-const gate = (...words: string[]) => project.gate('--context', context, '--pairs', '2', ...words);
+const gate = (...words: string[]) => project.gate('--context', context, ...words);
 
 /** Returns those of the namespaces in a gate's progress that nobody has deleted. */
 async function left(progress: string): Promise<string[]> {
