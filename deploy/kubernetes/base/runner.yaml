@@ -46,7 +46,11 @@ rules:
   - { apiGroups: [""], resources: [pods/exec], verbs: [create, get] }
   - { apiGroups: [""], resources: [services, events], verbs: [list, watch] }
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], resourceNames: [gameday-allowed], verbs: [patch] }
-  - { apiGroups: [apps], resources: [deployments, statefulsets, daemonsets], verbs: [list, watch, patch, deletecollection] }
+  - {
+      apiGroups: [apps],
+      resources: [deployments, statefulsets, daemonsets],
+      verbs: [list, watch, patch, deletecollection],
+    }
   - { apiGroups: [""], resources: [pods/eviction], verbs: [create] }
   # For the series of kube-state-metrics.
   - { apiGroups: [""], resources: [persistentvolumeclaims], verbs: [list, watch] }
