@@ -8,16 +8,9 @@ spec:
   ingress:
     - from: [{ podSelector: { matchLabels: { gameday/role: node } } }]
     - from:
-        - podSelector: { matchExpressions: [{ key: gameday/role, operator: In, values: [runner, load] }] }
+        - podSelector: { matchLabels: { gameday/role: load } }
         - namespaceSelector: { matchLabels: { kubernetes.io/metadata.name: monitoring } }
   egress:
     - to: [{ podSelector: { matchLabels: { gameday/role: node } } }]
     # Any address: some clusters answer from a cache on each machine.
     - ports: [{ port: 53, protocol: UDP }, { port: 53, protocol: TCP }]
----
-apiVersion: networking.k8s.io/v1
-kind: NetworkPolicy
-metadata: { name: runner }
-spec:
-  podSelector: { matchLabels: { gameday/role: runner } }
-  policyTypes: [Ingress]
