@@ -34,7 +34,7 @@ export function declareGate(command: Command, cli: Cli): void {
     .option('--json', 'Print one JSON document on stdout, and progress on stderr', false)
     .addHelpText(
       'after',
-      `${results}\n\n${limit}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make', 'gameday gate --base version=17 --head version=18', 'gameday gate --context kind-dev --base image/api=api:1 --head image/api=api:2')}`,
+      `${results}\n\n${limit}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make', 'gameday gate --base version=17 --head version=18', 'gameday gate --context dev --base image/api=api:1 --head image/api=api:2')}`,
     )
     .action(lazyAction(cli, async () => (await import('./command.ts')).gateCommand));
   withBackends(withSystem(gate).addOption(setOption()).addOption(inconclusiveOption()), 'gate');
