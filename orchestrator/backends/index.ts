@@ -3,7 +3,6 @@ export { BackendChoice, type BackendFlagValues, backendOfRun, type Needs } from 
 export { targetsOption } from './elsewhere/backend.ts';
 export { kubernetes } from './kubernetes/backend.ts';
 export { exportExperiment } from './kubernetes/experiment/export.ts';
-export { imageOption, namespaceOption } from './kubernetes/flags.ts';
 export { BACKENDS } from './list.ts';
 export { ProcessCluster } from './processes/cluster.ts';
 export { ProxyNetwork } from './processes/network/proxies.ts';

@@ -1,15 +1,14 @@
 /** Nodes as pods of a Kubernetes cluster. A runner pod makes the load and the faults, and the run is judged here. */
 
-import { Option } from 'commander';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
-import { duration } from '../../model/flag_values.ts';
+import { KUBERNETES_HEADING, kubernetesOptions } from '../../model/kubernetes_options.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { Backend } from '../../run/index.ts';
-import { imageOf, imageOption, type KubernetesFlags, namespaceOption, overlayName } from './flags.ts';
-import { conflictOfNames, overlayMistake, targetMistake } from './limits.ts';
-import { withPods } from './overlay.ts';
+import { imageOf, type KubernetesFlags, overlayName } from './flags.ts';
 
 const PODS_MAX = 1000;
+
+/** Most commands load every backend, so the work of this one is imported late. */
 export const kubernetes: Backend<KubernetesFlags> = {
   name: 'kubernetes',
   description: "Deploys a sealed copy of the manifest's `kubernetes`, or of a kustomization, to a new namespace.",
@@ -39,19 +38,9 @@ export const kubernetes: Backend<KubernetesFlags> = {
     stall: 'there is no proxy between pods: use `packet_loss`, which this fault imitates',
   },
   flags: {
-    heading: 'On Kubernetes:',
+    heading: KUBERNETES_HEADING,
     choosing: ['--context'],
-    options: () => [
-      new Option('--context <name>', 'kubectl context; the current context is never used'),
-      namespaceOption('Namespace, which must be empty (default: a new one)'),
-      imageOption(),
-      new Option(
-        '--overlay <folder>',
-        "Chart, kustomization or manifests to deploy, or 150, 1k, 5k, 10k (default: the manifest's)",
-      ),
-      new Option('--start-timeout <time>', 'How long to wait for machines and pods (default: 15m)').argParser(duration),
-      new Option('--allow-unsealed', 'Run even if the cluster does not enforce NetworkPolicies'),
-    ],
+    options: kubernetesOptions,
     recorded: (flags, host) => ({
       image: imageOf(flags, host),
       overlay: overlayName(flags, host),
@@ -64,12 +53,13 @@ export const kubernetes: Backend<KubernetesFlags> = {
       : "pods get only the chart's values: use the name of one, which the manifest's `parameters` must not have",
   isAskedForBy: ({ kubernetes, start, compose, elsewhere }) =>
     kubernetes !== undefined && !(start ?? compose ?? elsewhere),
-  manifest: (manifest, { overlay }, home) => withPods(manifest, overlay, home),
+  manifest: async (manifest, { overlay }, home) => (await import('./overlay.ts')).withPods(manifest, overlay, home),
   // A cluster is large enough for the scenarios that are written for the simulator.
   scenarioOptions: () => ({ simulator: false, processesMax: PODS_MAX }),
-  refusal: (loaded, flags, host) =>
-    targetMistake(loaded) ?? conflictOfNames(loaded.manifest) ?? overlayMistake(loaded, flags, host),
-  // These are imported late, because they need the package `tar`.
+  async refusal(loaded, flags, host) {
+    const { conflictOfNames, overlayMistake, targetMistake } = await import('./limits.ts');
+    return targetMistake(loaded) ?? conflictOfNames(loaded.manifest) ?? overlayMistake(loaded, flags, host);
+  },
   prepare: async (loaded, flags, host) => (await import('./connection.ts')).prepareRun(loaded, flags, host),
   withheldBy: async (flags, host) =>
     flags.context === undefined ? [] : (await import('./connection.ts')).withheldBy(flags, host),

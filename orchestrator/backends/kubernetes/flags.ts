@@ -1,7 +1,6 @@
-/** The flags of the backend, and their values. */
+/** The values of the backend's flags. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { InvalidArgumentError, Option } from 'commander';
 import type { Host } from '../../run/index.ts';
 
 export interface KubernetesFlags {
@@ -23,18 +22,4 @@ export function overlayName({ overlay }: KubernetesFlags, { workingDirectory }: 
   if (overlay === undefined) return undefined;
   const folder = resolve(workingDirectory, overlay);
   return existsSync(folder) ? folder : overlay;
-}
-
-export function imageOption(): Option {
-  return new Option(
-    '--image <image>',
-    'Image of deploy/Dockerfile, which only the four systems need (default: $GAMEDAY_IMAGE)',
-  );
-}
-
-export function namespaceOption(description: string): Option {
-  return new Option('--namespace <name>', description).argParser((text) => {
-    if (/^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/.test(text)) return text;
-    throw new InvalidArgumentError('Expected at most 63 lower-case letters, digits and dashes.');
-  });
 }

@@ -1,7 +1,7 @@
 /** The command `gate`, its flags and its help. */
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { integerFrom } from '../../model/flag_values.ts';
-import { withBackends } from '../cli/backend_flags.ts';
+import { KUBERNETES_HEADING, kubernetesOptions } from '../../model/kubernetes_options.ts';
 import { type Cli, inconclusiveOption, lazyAction, setOption, withSystem } from '../cli/flags.ts';
 import { examples, section } from '../cli/help.ts';
 
@@ -37,5 +37,8 @@ export function declareGate(command: Command, cli: Cli): void {
       `${results}\n\n${limit}\n${examples('gameday gate --base main', 'gameday gate --base v1.2.0 --head HEAD --build make', 'gameday gate --base version=17 --head version=18', 'gameday gate --context dev --base image/api=api:1 --head image/api=api:2')}`,
     )
     .action(lazyAction(cli, async () => (await import('./command.ts')).gateCommand));
-  withBackends(withSystem(gate).addOption(setOption()).addOption(inconclusiveOption()), 'gate');
+  const backend = new Option('--backend <name>', 'Where the nodes run (default: from the manifest and scenario)');
+  withSystem(gate).addOption(setOption()).addOption(inconclusiveOption());
+  gate.addOption(backend.choices(['processes', 'compose', 'kubernetes'])).optionsGroup(KUBERNETES_HEADING);
+  for (const option of kubernetesOptions()) gate.addOption(option);
 }

@@ -1,8 +1,8 @@
 /** The command `kubernetes`, with its flags and help. */
 
 import type { Command } from 'commander';
-import { imageOption, namespaceOption } from '../../backends/index.ts';
 import { integerFrom } from '../../model/flag_values.ts';
+import { imageOption, namespaceOption } from '../../model/kubernetes_options.ts';
 import { type Cli, lazyAction } from '../cli/flags.ts';
 import { examples } from '../cli/help.ts';
 
