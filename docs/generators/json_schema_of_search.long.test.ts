@@ -7,7 +7,7 @@ const parent = temporaryFolder();
 
 test.each<[string, Behaviour]>([
   ['with a finding', () => ({ objections: [LOST] })],
-  ['with a lost node', (_, __, number) => (number === 2 ? { casualties: ['gone'] } : { undecided: { reads: 'none' } })],
+  ['with a lost node', (_, __, number) => (number === 2 ? { nodeLosses: ['gone'] } : { undecided: { reads: 'none' } })],
   ['that is inconclusive', () => ({ problem: 'no start' })],
 ])('the document search is the result of a search %s', async (_, behaviour) => {
   const { result } = await fakeSearch(parent, behaviour, { searchMs: 60_000 });

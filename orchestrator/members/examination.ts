@@ -50,16 +50,16 @@ export async function examineCluster(
   const giveUpAt = Math.max(settledAt, Date.now() + moreMs);
   const { nodes, unreadable, ...health } = await checkFinalHealth(members, faults, manifest, giveUpAt, signal);
   const others = health.missing.filter((text) => !examined.some(({ name }) => isAbout(text, name, members)));
-  const casualties = [...examined.map(({ text }) => text), ...others];
+  const nodeLosses = [...examined.map(({ text }) => text), ...others];
   const breakdowns = examined.filter(isBreakdown);
-  if (casualties.length > 0) journal.update({ casualties });
+  if (nodeLosses.length > 0) journal.update({ casualties: nodeLosses });
   if (breakdowns.length > 0) journal.update({ breakdowns });
   let { servesNobody } = health;
   const outage = { ...context, ...endsOf(members, context), manifest, settledAt: readyAt, patienceMs, signal };
   // A breakdown of a member may be the cause, and then only that counts.
   if (servesNobody && breakdowns.length === 0) servesNobody = await recordOutage(outage, bridge, context);
   if (servesNobody) journal.update({ servesNobody });
-  if (hasAllowedEnd && casualties.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
+  if (hasAllowedEnd && nodeLosses.length === 0 && !servesNobody) await recordRecovery(nodes, giveUpAt, context);
   const seemsBroken = health.missing.length > 0 || servesNobody || (await hasRivals(nodes));
   if (seemsBroken && (await isLeftBroken(members, settledAt + patienceMs, context)))
     journal.update({ isLeftBroken: true });
@@ -98,11 +98,11 @@ async function hasRivals(nodes: readonly ClusterNode[]): Promise<boolean> {
 
 /** Resolves to whether the cluster still serves nobody. Rejects if the bridge has failed, since the probes go through it. */
 async function recordOutage(outage: Outage, bridge: Cluster['bridge'], { journal }: Context): Promise<boolean> {
-  const { casualties = [] } = journal.record;
+  const { casualties: nodeLosses = [] } = journal.record;
   const found = await examineOutage(outage);
   if (found === undefined) return false;
   await bridge?.verify();
-  if (isBreakdown(found)) journal.update({ casualties: [...casualties, found.text], breakdowns: [found] });
+  if (isBreakdown(found)) journal.update({ casualties: [...nodeLosses, found.text], breakdowns: [found] });
   else journal.update({ excusedOutage: found.text });
   return true;
 }
@@ -110,12 +110,12 @@ async function recordOutage(outage: Outage, bridge: Cluster['bridge'], { journal
 /** Adds the members that have crashed since `examineCluster`, as when the checkers read from them, or in a run that broke off. */
 export function recordLateBreakdowns(members: readonly ClusterNode[], context: Context): void {
   const { journal } = context;
-  const { breakdowns = [], casualties = [] } = journal.record;
+  const { breakdowns = [], casualties: nodeLosses = [] } = journal.record;
   const late = breakdownsAmongExits(endsOf(members, context)).filter(
     ({ name }) => !breakdowns.some((known) => known.name === name),
   );
   if (late.length === 0) return;
-  const others = casualties.filter((text) => !late.some(({ name }) => isAbout(text, name, members)));
+  const others = nodeLosses.filter((text) => !late.some(({ name }) => isAbout(text, name, members)));
   journal.update({ breakdowns: [...breakdowns, ...late], casualties: [...others, ...late.map(({ text }) => text)] });
 }
 

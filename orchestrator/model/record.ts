@@ -290,7 +290,7 @@ export interface RunRecord {
    * for the breakdown `no service`. Absent if there is none.
    */
   readonly casualties?: readonly string[];
-  /** The casualties that nothing excuses. They fail the run. Absent if there is none, and in older records. */
+  /** The node losses that nothing excuses. They fail the run. Absent if there is none, and in older records. */
   readonly breakdowns?: readonly Breakdown[];
   /** Only with `judge: safety`: set if all nodes were ready in the end, but none served a client. */
   readonly servesNobody?: true;

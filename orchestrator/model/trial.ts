@@ -79,7 +79,7 @@ export interface TrialResult {
   /** Why the trial broke off or is not valid, such as a node that did not start. */
   readonly problem?: string;
   /** A sentence for each node that ended by itself, or was not ready again, and one for `no service`. They are also in `problem`. */
-  readonly casualties?: readonly string[];
+  readonly nodeLosses?: readonly string[];
   /** A sentence for each host that was blocked. */
   readonly blocked?: readonly string[];
   /** Set if the cluster did not come back, and neither a breakdown nor damage to data explains that. */

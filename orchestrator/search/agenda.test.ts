@@ -63,7 +63,7 @@ test.each([
 test('an outage after a node is lost is inconclusive, even if the second try passes', async () => {
   let outages = 0;
   const isOut = ({ faults }: Design) => faults.some(({ stays, target }) => stays && target === 'leader');
-  const outage = { problem: 'no service', casualties: ['no service'] };
+  const outage = { problem: 'no service', nodeLosses: ['no service'] };
   const { result } = await run((design) => isOut(design) && outages++ === 0 && outage, { searchMs: 900_000 });
   expect(result).toMatchObject({ exitCode: 3, reason: expect.stringContaining('the other nodes stopped serving') });
 });

@@ -233,7 +233,7 @@ export class Agenda {
     if (!losesNode(experiment) || isJudged(result)) return;
     // A node that is down excuses any outage. That is right only for a system that needs all its nodes.
     if (tries >= TRIES_MAX && losesOnlyFollower(experiment)) this.reactions.needsAllNodes = true;
-    else if (tries >= TRIES_MAX || result.casualties?.length)
+    else if (tries >= TRIES_MAX || result.nodeLosses?.length)
       this.#outage ??= `the other nodes stopped serving after ${stepsText(steps)}: ${reason}`;
   }
 

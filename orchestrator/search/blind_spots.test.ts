@@ -8,7 +8,7 @@ import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from
 
 const parent = temporaryFolder();
 
-const DIED = { casualties: ['node 0 stopped unexpectedly'], problem: 'node 0 stopped unexpectedly' };
+const DIED = { nodeLosses: ['node 0 stopped unexpectedly'], problem: 'node 0 stopped unexpectedly' };
 const UNREAD = { judged: ['linearizability'], undecided: { durability: 'no node is ready' } };
 
 const has = (design: Design, kind: string) => design.faults.some((fault) => fault.kind === kind);

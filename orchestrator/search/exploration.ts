@@ -264,13 +264,13 @@ export class Exploration {
     this.doubts.push(`in trial ${trial}, ${problem}: read its logs, or search with --jobs 1`);
     return {
       ...suspect,
-      result: { ...result, objections, ...(objections.length === 0 && { casualties: [], problem }) },
+      result: { ...result, objections, ...(objections.length === 0 && { nodeLosses: [], problem }) },
     };
   }
 
   #take(ended: Ended, repeats?: Reproduction): void {
     const { task, design, result } = ended;
-    const { objections, casualties = [] } = result;
+    const { objections, nodeLosses = [] } = result;
     for (const text of result.blocked?.filter((each) => !this.#blocked.has(each)) ?? []) {
       this.#blocked.add(text);
       this.#context.progress.note?.(text);
@@ -278,7 +278,7 @@ export class Exploration {
     this.coverage.add(design, result);
     this.agenda.ended(task, result);
     const directory = objections.length > 0 ? this.#findings.add(ended, repeats) : undefined;
-    if (casualties.length > 0) this.#note(this.nodeLosses, casualties.join('; '), ended, directory);
+    if (nodeLosses.length > 0) this.#note(this.nodeLosses, nodeLosses.join('; '), ended, directory);
     else if (!isJudged(result)) this.#note(this.unjudged, whyUnjudged(result), ended);
     if (this.#context.runner.now() - this.#savedAt >= SAVE_EVERY_MS) this.save();
   }

@@ -4,12 +4,12 @@ import type { TrialResult } from '../model/trial.ts';
 import { isJudged, whyUnjudged } from './coverage.ts';
 
 export function outcomeText(result: TrialResult): string {
-  const { objections, operations, casualties = [] } = result;
+  const { objections, operations, nodeLosses = [] } = result;
   const faults = faultsText(result);
   if (objections.length > 0)
     return [...objections.map(({ checker, text }) => `${checker}: ${text}`), faults].join('; ');
   if (!isJudged(result)) return `not judged: ${whyUnjudged(result)}; ${faults}`;
-  return [`ok: ${counted(operations, 'operation')}, ${faults}`, ...casualties].join('; ');
+  return [`ok: ${counted(operations, 'operation')}, ${faults}`, ...nodeLosses].join('; ');
 }
 
 /** Returns a text such as `7 faults: 4 pause, 3 kill; 2 did not strike`. */

@@ -41,7 +41,7 @@ describe('without a finding', () => {
   });
 
   test('keeps the scenario of every trial that lost a node, and the logs of the first three', async () => {
-    const died = { casualties: ['node 1 exited with code 2'], problem: 'node 1 exited with code 2' };
+    const died = { nodeLosses: ['node 1 exited with code 2'], problem: 'node 1 exited with code 2' };
     const { result } = await run((_, __, number) => number % 4 === 0 && died);
     expect(result.casualties.length).toBeGreaterThan(3);
     expect(result.casualties.every(({ scenario }) => existsSync(scenario))).toBe(true);

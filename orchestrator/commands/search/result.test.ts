@@ -24,7 +24,7 @@ function documentOf(result: SearchResult) {
   return searchDocument(result, words, { startedAt: 0, seconds: 1, host: 'linux' });
 }
 
-const DIED = { casualties: ['node 1 exited with code 2'], problem: 'node 1 exited with code 2' };
+const DIED = { nodeLosses: ['node 1 exited with code 2'], problem: 'node 1 exited with code 2' };
 const losesUnderFaults: Behaviour = ({ faults }) => faults.length > 0 && { objections: [LOST] };
 
 test.each<[RegExp, Behaviour, FakeOptions]>([

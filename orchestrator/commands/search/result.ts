@@ -41,10 +41,10 @@ export function searchDocument(
   words: Words,
   time: Pick<TestSuite, 'startedAt' | 'seconds' | 'host'>,
 ): ResultDocument {
-  const { system, seed, findings, casualties, unjudged, trials, interrupted, directory } = result;
+  const { system, seed, findings, casualties: nodeLosses, unjudged, trials, interrupted, directory } = result;
   const only = findings.length === 1 ? findings[0] : undefined;
   const hasEndedEarly = only?.count === 1 && only.trial > trials - result.jobs;
-  const lost = casualties.filter(({ trial }) => !findings.some((finding) => finding.trial === trial));
+  const lost = nodeLosses.filter(({ trial }) => !findings.some((finding) => finding.trial === trial));
   const section = (id: string, title: string, lines: readonly Line[]) => {
     const rows = rowsOf(lines);
     return rows.length > 0 && { id, title, isOpen: true, blocks: [{ kind: 'rows', rows } as const] };
@@ -98,12 +98,12 @@ export function searchDocument(
   };
 }
 
-function answerOf({ system, reason, findings, casualties, unjudged, judgedTrials }: SearchResult): Answer {
+function answerOf({ system, reason, findings, casualties: nodeLosses, unjudged, judgedTrials }: SearchResult): Answer {
   const [first, ...others] = findings.map(findingText);
   if (first !== undefined)
     return { outcome: 'fail', word: 'FINDING', headline: `${system}: ${first}`, findings: others };
   if (reason !== undefined) return { outcome: 'inconclusive', headline: `${system}: ${reason}` };
-  const lost = casualties.length === 0 ? '' : `; a node was lost in ${casualties.length}`;
+  const lost = nodeLosses.length === 0 ? '' : `; a node was lost in ${nodeLosses.length}`;
   const open = unjudged.length === 0 ? '' : `; ${unjudged.length} could not be judged`;
   const headline = `${system}: no violation found in ${counted(judgedTrials, 'trial')}${lost}${open}`;
   return { outcome: 'pass', word: 'NO FINDING', headline };

@@ -13,7 +13,7 @@ export function trialResult(
   record: RunRecord,
   notAsked: ReadonlySet<string>,
 ): Omit<TrialResult, 'seconds' | 'directory' | 'methods' | 'hasLeader'> {
-  const { casualties, error, blocked, allow } = record;
+  const { casualties: nodeLosses, error, blocked, allow } = record;
   // The checkers may have read through a bridge that had failed. An ordinary run has no verdict then, either.
   const findings = findingsSoFar(record).filter(({ kind }) => kind !== 'checker' || error === undefined);
   const checkers = findings.filter(({ kind }) => kind === 'checker');
@@ -32,7 +32,7 @@ export function trialResult(
     operations: record.checkers?.history.operations ?? 0,
     faults: Object.fromEntries([...byKind].map(([kind, faults]) => [kind, faults.length])),
     ...(problems.length > 0 && { problem: problems.join('; ') }),
-    ...(casualties && { casualties }),
+    ...(nodeLosses && { nodeLosses }),
     ...(blocked && { blocked: blocked.map((each) => blockedText([each], allow)) }),
     ...(record.isLeftBroken && { isLeftBroken: true }),
   };

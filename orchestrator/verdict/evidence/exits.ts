@@ -17,9 +17,9 @@ const LOOP_ENDS = 3;
 const PROBED_MS = 30_000;
 
 export function exitFindings({ record }: EvidenceInput): RawFinding[] {
-  const { exits = [], members = [], scenario, casualties, breakdowns = [] } = record;
+  const { exits = [], members = [], scenario, casualties: nodeLosses, breakdowns = [] } = record;
   // The members were examined. What is no breakdown is among the `damageFindings`.
-  if (casualties !== undefined)
+  if (nodeLosses !== undefined)
     return breakdowns.map(({ name, text }) => ({ kind: 'breakdown', result: 'fail', text, subject: name }));
   const labels = memberLabels(record);
   return exits.map((exit) => {
@@ -81,9 +81,17 @@ function faultAround(at: number, { faults }: RunRecord): FaultRecord | undefined
 
 /** What had not come back when the members were examined, and is no breakdown. Such a run has hardly tested the system. */
 export function damageFindings({ record }: EvidenceInput): RawFinding[] {
-  const { scenario, casualties, breakdowns = [], servesNobody, excusedOutage, isLeftBroken, faults } = record;
+  const {
+    scenario,
+    casualties: nodeLosses,
+    breakdowns = [],
+    servesNobody,
+    excusedOutage,
+    isLeftBroken,
+    faults,
+  } = record;
   if (!scenario.examinesMembers) return [];
-  if (casualties) return casualties.filter((text) => !breakdowns.some((each) => each.text === text)).map(missing);
+  if (nodeLosses) return nodeLosses.filter((text) => !breakdowns.some((each) => each.text === text)).map(missing);
   if (excusedOutage !== undefined) return [missing(excusedOutage)];
   const fault = faults.find((each) => recoveryStart(each) !== undefined && each.recoveredAt === undefined);
   if (fault === undefined && servesNobody) return [missing('no node was serving clients when the run ended')];
