@@ -13,8 +13,8 @@ export interface Arrival {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** Tracks a request from its arrival to the end of its response. */
-export interface TrackedRequest {
+/** A request from its arrival to the end of its response. */
+export interface InFlightRequest {
   readonly method: string;
   readonly route: string;
   /** A value of `performance.now()`. */
@@ -45,7 +45,7 @@ export class Admission {
    * @param route the pattern, never the path: a label's values must be bounded
    * @param isVital whether the request must be neither refused nor traced
    */
-  begin({ method, url, headers }: Arrival, route: string | undefined, isVital: boolean): TrackedRequest {
+  begin({ method, url, headers }: Arrival, route: string | undefined, isVital: boolean): InFlightRequest {
     const startMs = performance.now();
     const trace = isVital || this.#tracing === null ? null : this.#tracing.begin(method, route, url, headers);
     const refusal = isVital ? null : this.#refusal();
@@ -56,7 +56,7 @@ export class Admission {
   }
 
   /** Call this once for each request, with the status of its response or `STATUS_CLIENT_GONE`. */
-  end({ method, route, startMs, trace, isCounted }: TrackedRequest, status: number): void {
+  end({ method, route, startMs, trace, isCounted }: InFlightRequest, status: number): void {
     if (isCounted) this.#admitted--;
     this.#metrics.ended(method, route, status, (performance.now() - startMs) / 1000, trace?.traceId);
     trace?.end(status);

@@ -1,7 +1,7 @@
 import { Ajv } from 'ajv';
 import Fastify, { type FastifyInstance } from 'fastify';
 import type { Metrics } from '../../basics/metrics.ts';
-import { Admission, type TrackedRequest, UNMATCHED } from './admission.ts';
+import { Admission, type InFlightRequest, UNMATCHED } from './admission.ts';
 import { ServiceError } from './errors.ts';
 import { addFastPath } from './fast_path/fast_path.ts';
 import { ClientErrors, schemaError, sendError, toServiceError } from './http_errors.ts';
@@ -96,14 +96,14 @@ function admitRequests(app: FastifyInstance, admission: Admission, headers: Read
   // All of this is in one hook, because each hook slows every request.
   app.addHook('onRequest', (request, reply, done) => {
     const { config, url: route } = request.routeOptions;
-    const tracked = admission.begin(request, route, config?.vital === true);
-    request.trace = tracked.trace;
+    const inFlight = admission.begin(request, route, config?.vital === true);
+    request.trace = inFlight.trace;
     reply.headers(headers);
     // Unlike the hook `onResponse`, the event `close` also fires when the client disconnects.
     reply.raw.on('close', () => {
-      admission.end(tracked, reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE);
+      admission.end(inFlight, reply.raw.writableEnded ? reply.raw.statusCode : STATUS_CLIENT_GONE);
     });
-    const refusal = tracked.refusal ?? urlRefusal(request.url);
+    const refusal = inFlight.refusal ?? urlRefusal(request.url);
     if (refusal === null) done();
     else done(refusal);
   });
@@ -128,7 +128,7 @@ function validateStrictly(app: FastifyInstance, formats: AppOptions['formats']):
   app.setSchemaErrorFormatter((errors, part) => schemaError(errors, part));
 }
 
-type ErrorConverter = (thrown: unknown, request: Pick<TrackedRequest, 'method' | 'route' | 'trace'>) => ServiceError;
+type ErrorConverter = (thrown: unknown, request: Pick<InFlightRequest, 'method' | 'route' | 'trace'>) => ServiceError;
 
 /** Returns a function that converts a thrown value to the error to send. It logs the details that the client must not see. */
 function createErrorConverter(logger: Logger, bodyBytesMax: number): ErrorConverter {

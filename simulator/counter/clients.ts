@@ -6,12 +6,12 @@ import { StarClients, type StarRequest } from '../star/clients.ts';
 import { type NodeNumber, type Target, violated } from '../types.ts';
 import type { World } from '../world.ts';
 import type { SimulatedNode, SimulatedOperation } from './node.ts';
-import type { Reference, Tracked } from './reference.ts';
+import type { OperationRecord, Reference } from './reference.ts';
 import type { CounterMessage, CounterOperation, CounterSetup } from './types.ts';
 
 interface Request extends StarRequest {
   readonly operation: CounterOperation;
-  readonly tracked: Tracked;
+  readonly record: OperationRecord;
   readonly key: KeyWords | undefined;
 }
 
@@ -42,10 +42,10 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
     const { type, counter, digit, idempotent } = operation;
     if (type === 'reuse' && this.#counted === undefined) return;
     const key = type !== 'read' && idempotent ? this.#keyFor(operation) : undefined;
-    const tracked = this.#reference.track(counter, type === 'add' ? digit : null);
+    const record = this.#reference.begin(counter, type === 'add' ? digit : null);
     const place = this.placeOf(operation.node);
     this.open += 1;
-    this.ask({ operation, tracked, key, place, attempts: 0, isOpen: true });
+    this.ask({ operation, record, key, place, attempts: 0, isOpen: true });
   }
 
   /** The last word of a key says what was asked for. */
@@ -69,15 +69,15 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
       this.again(request);
       return;
     }
-    const { operation, tracked, key } = request;
+    const { operation, record, key } = request;
     const name = `c${operation.counter}`;
     if (operation.type === 'read') {
-      this.#reference.read(tracked, node.number, node.value(name));
+      this.#reference.read(record, node.number, node.value(name));
       this.#end(request, 'clients.answered');
       return;
     }
     const amount = this.#reference.amountOf(operation.counter, operation.digit);
-    tracked.state = 'open';
+    record.state = 'open';
     const attempt = request.attempts;
     const answer = (outcome: Outcome) => this.#answered(request, attempt, node, outcome);
     const refuse = () => {
@@ -91,11 +91,11 @@ export class Clients extends StarClients<Request, SimulatedNode, SimulatedOperat
   #answered(request: Request, attempt: number, node: SimulatedNode, outcome: Outcome): void {
     if (!request.isOpen || request.attempts !== attempt) return;
     if (happens(this.#random, this.#setup.answerLoss)) return;
-    const { operation, key, tracked } = request;
+    const { operation, key, record } = request;
     if ((outcome === 'reused') !== (operation.type === 'reuse'))
       violated('exactly-once', `node ${node.number} answers ${outcome} to ${operation.type}`);
     if (operation.type === 'add') {
-      this.#reference.acknowledged(tracked, node.number);
+      this.#reference.acknowledged(record, node.number);
       if (this.#setup.durability === 'stream') this.#counted = key ?? this.#counted;
     }
     if (outcome === 'repeated') this.counts['clients.repeated'] += 1;

@@ -5,7 +5,7 @@ const BASE = 4n;
 export const TOP_DIGIT = 26;
 
 /** An operation of a client. `new`: no node was asked; `open`: it may have been counted; `acknowledged`: it must have been. */
-export interface Tracked {
+export interface OperationRecord {
   readonly counter: number;
   /** Null for a read. */
   readonly digit: number | null;
@@ -19,16 +19,16 @@ export interface Tracked {
  * each operation was counted.
  */
 export class Reference {
-  readonly #operations = new Map<number, Tracked[]>();
+  readonly #operations = new Map<number, OperationRecord[]>();
   /** By sequence: the state that all replicas have there. */
   readonly #hashes = new Map<number, string>();
   reads = 0;
   acknowledgements = 0;
 
-  track(counter: number, digit: number | null): Tracked {
-    const tracked: Tracked = { counter, digit, state: 'new', by: 0 };
-    if (digit !== null) this.#of(counter).push(tracked);
-    return tracked;
+  begin(counter: number, digit: number | null): OperationRecord {
+    const record: OperationRecord = { counter, digit, state: 'new', by: 0 };
+    if (digit !== null) this.#of(counter).push(record);
+    return record;
   }
 
   /** Odd counters go down. */
@@ -37,14 +37,14 @@ export class Reference {
     return counter % 2 === 0 ? amount : -amount;
   }
 
-  acknowledged(tracked: Tracked, by: NodeNumber): void {
-    tracked.state = 'acknowledged';
-    tracked.by = by;
+  acknowledged(record: OperationRecord, by: NodeNumber): void {
+    record.state = 'acknowledged';
+    record.by = by;
     this.acknowledgements += 1;
   }
 
   /** A node shows what it has acknowledged itself; of what others have, it may not know yet. */
-  read({ counter }: Tracked, node: NodeNumber, value: bigint): void {
+  read({ counter }: OperationRecord, node: NodeNumber, value: bigint): void {
     this.reads += 1;
     this.#check(counter, value, `a read at node ${node}`, ({ by }) => by === node);
   }
@@ -64,15 +64,15 @@ export class Reference {
     else if (known !== hash) violated('equal-states', `at ${sequence} node ${node} has ${hash}, others had ${known}`);
   }
 
-  #of(counter: number): Tracked[] {
+  #of(counter: number): OperationRecord[] {
     const known = this.#operations.get(counter);
     if (known !== undefined) return known;
-    const operations: Tracked[] = [];
+    const operations: OperationRecord[] = [];
     this.#operations.set(counter, operations);
     return operations;
   }
 
-  #check(counter: number, value: bigint, what: string, isSeen: (operation: Tracked) => boolean): void {
+  #check(counter: number, value: bigint, what: string, isSeen: (operation: OperationRecord) => boolean): void {
     const amount = counter % 2 === 0 ? value : -value;
     const fail = (invariant: string, why: string) => {
       violated(invariant, `${what} of c${counter} is ${value}: ${why}`);

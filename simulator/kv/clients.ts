@@ -8,7 +8,7 @@ import { NO_NODE, type Target } from '../types.ts';
 import type { World } from '../world.ts';
 import { idOf } from './messages.ts';
 import type { SimulatedNode } from './node.ts';
-import type { Reference, Tracked } from './reference.ts';
+import type { Reference, RequestRecord } from './reference.ts';
 import type { KvOperation, KvSetup } from './types.ts';
 
 /** A client asks again so long after it was refused. */
@@ -25,7 +25,7 @@ const ClientTimer = { timeout: 101, again: 102, rested: 103 } as const;
 
 interface Request {
   readonly operation: KvOperation;
-  readonly tracked: Tracked;
+  readonly record: RequestRecord;
   /** The position of the node to ask next, modulo the number of nodes. Each attempt advances it. */
   place: number;
   attempts: number;
@@ -75,11 +75,11 @@ export class Clients {
     const ownKey = isWrite && operation.idempotent ? `key-${this.#count}` : undefined;
     const key = operation.reusesKey ? (this.#lastKey ?? ownKey) : ownKey;
     this.#lastKey = key ?? this.#lastKey;
-    const tracked = this.#reference.track(name, key);
+    const record = this.#reference.begin(name, key);
     const first = this.#addresses.find(operation.node);
     const place = this.#addresses.serving().findIndex(({ id }) => id === first);
     this.open += 1;
-    this.#ask({ operation, tracked, place: Math.max(0, place), attempts: 0, state: 'open' });
+    this.#ask({ operation, record, place: Math.max(0, place), attempts: 0, state: 'open' });
   }
 
   timer(what: number, { request, attempt }: Wait): void {
@@ -96,8 +96,8 @@ export class Clients {
     this.#world.timer(NO_NODE, this.#random.integer(0, REST_US_MAX), ClientTimer.rested, wait);
   }
 
-  #isRepeatable({ operation, tracked }: Request): boolean {
-    return operation.type === 'read' || tracked.idempotencyKey !== undefined;
+  #isRepeatable({ operation, record }: Request): boolean {
+    return operation.type === 'read' || record.idempotencyKey !== undefined;
   }
 
   #ask(request: Request): void {
@@ -123,7 +123,7 @@ export class Clients {
       this.#deadlineMs(node),
       (entry) => {
         if (!this.#hears(wait)) return;
-        this.#reference.readAnswered(wait.request.tracked, id, entry);
+        this.#reference.readAnswered(wait.request.record, id, entry);
         this.#answered(wait.request);
       },
       () => this.#refused(wait, true),
@@ -131,12 +131,12 @@ export class Clients {
   }
 
   #write(node: SimulatedNode, wait: Wait): void {
-    const { operation, tracked } = wait.request;
-    const { idempotencyKey } = tracked;
+    const { operation, record } = wait.request;
+    const { idempotencyKey } = record;
     let requestId = '';
     const encode = (id: string) => {
       requestId = id;
-      this.#reference.attempted(id, tracked);
+      this.#reference.attempted(id, record);
       return encodeCommand(this.#command(operation, id, node, idempotencyKey), this.#writer);
     };
     const deadlineMs = this.#deadlineMs(node);
@@ -145,7 +145,7 @@ export class Clients {
       idempotencyKey === undefined ? { deadlineMs } : { deadlineMs, idempotencyKey },
       (result: ApplyResult) => {
         if (!this.#hears(wait)) return;
-        this.#reference.writeAnswered(tracked, result);
+        this.#reference.writeAnswered(record, result);
         this.#answered(wait.request);
       },
       (error) => {

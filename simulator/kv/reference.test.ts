@@ -2,7 +2,7 @@ import { describe, expect, test } from '@jest/globals';
 import { encodeCommand } from '../../services/kv/core/store/command.ts';
 import { type KVEntry, KvStore } from '../../services/kv/core/store/store.ts';
 import { idOf } from './messages.ts';
-import { Reference, type Tracked } from './reference.ts';
+import { Reference, type RequestRecord } from './reference.ts';
 
 const id = idOf(1);
 
@@ -13,7 +13,7 @@ function history() {
   const written = new Map<string, KVEntry>();
   let index = 0;
   let attempts = 0;
-  const commit = (request: Tracked, value: string, requestId = `r${++attempts}`) => {
+  const commit = (request: RequestRecord, value: string, requestId = `r${++attempts}`) => {
     reference.attempted(requestId, request);
     const key = request.idempotencyKey === undefined ? {} : { idempotencyKey: request.idempotencyKey };
     const type = store.get(id) === undefined ? ('create' as const) : ('update' as const);
@@ -26,11 +26,11 @@ function history() {
     return result;
   };
   const write = (value: string) => {
-    const request = reference.track(`write ${value}`, undefined);
+    const request = reference.begin(`write ${value}`, undefined);
     reference.writeAnswered(request, commit(request, value));
   };
   const entry = (value: string) => written.get(value) ?? { ...store.get(id)!, value };
-  return { reference, store, commit, write, entry, read: () => reference.track('read', undefined) };
+  return { reference, store, commit, write, entry, read: () => reference.begin('read', undefined) };
 }
 
 describe('reads', () => {
@@ -49,7 +49,7 @@ describe('reads', () => {
   test('may not go back behind what another read has seen', () => {
     const { reference, commit, write, entry, read } = history();
     write('a');
-    commit(reference.track('write b, not answered', undefined), 'b');
+    commit(reference.begin('write b, not answered', undefined), 'b');
     reference.readAnswered(read(), id, entry('a'));
     reference.readAnswered(read(), id, entry('b'));
     expect(() => reference.readAnswered(read(), id, entry('a'))).toThrow('read returned a');
@@ -67,12 +67,12 @@ describe('reads', () => {
 describe('writes', () => {
   test('that are acknowledged were committed, after everything that was answered before they began', () => {
     const { reference, commit, write, store } = history();
-    const lost = reference.track('write lost', undefined);
+    const lost = reference.begin('write lost', undefined);
     write('a');
-    const result = commit(reference.track('write b', undefined), 'b');
+    const result = commit(reference.begin('write b', undefined), 'b');
     expect(() => reference.writeAnswered(lost, result)).toThrow('acknowledged, but never committed');
     expect(store.get(id)?.value).toBe('b');
-    const early = reference.track('write early', undefined);
+    const early = reference.begin('write early', undefined);
     commit(early, 'c');
     write('d');
     expect(() => reference.writeAnswered({ ...early, after: 4 }, result)).toThrow();
@@ -80,7 +80,7 @@ describe('writes', () => {
 
   test('take effect once: a second time without a key, or after a definite refusal, is found', () => {
     const { reference, commit } = history();
-    const request = reference.track('write a', undefined);
+    const request = reference.begin('write a', undefined);
     commit(request, 'a', 'same');
     const again = encodeCommand({ type: 'delete', id, requestId: 'same', timestampMs: 0, sourceNode: 1 });
     expect(() => reference.committed({ index: 2, term: 1, kind: 'command', data: again })).toThrow('and again at 2');
@@ -93,9 +93,9 @@ describe('writes', () => {
 
   test('with a key give the first result again, and a node that applies them again is found', () => {
     const { reference, commit } = history();
-    const request = reference.track('write a', 'key');
+    const request = reference.begin('write a', 'key');
     const first = commit(request, 'a');
-    expect(commit(reference.track('write b', undefined), 'b').outcome).toBe('updated');
+    expect(commit(reference.begin('write b', undefined), 'b').outcome).toBe('updated');
     reference.attempted('repeat', request);
     const data = encodeCommand({
       type: 'create',

@@ -3,8 +3,8 @@ import { type Command, decodeCommand } from '../../services/kv/core/store/comman
 import type { ApplyResult, KVEntry, Outcome } from '../../services/kv/core/store/types.ts';
 import { violated } from '../types.ts';
 
-/** A client's request as the reference tracks it. */
-export interface Tracked {
+/** A client's request as the reference model records it. */
+export interface RequestRecord {
   readonly name: string;
   readonly idempotencyKey: string | undefined;
   /** Everything up to here was answered before the request began. */
@@ -15,7 +15,7 @@ export interface Tracked {
 
 /** An attempt at a request, by the id in its command. */
 interface Attempt {
-  readonly request: Tracked;
+  readonly request: RequestRecord;
   /** A node has said that this attempt has had no effect and will have none. */
   isRefused: boolean;
   index: LogIndex;
@@ -64,12 +64,12 @@ export class Reference {
   }
 
   /** A request begins. */
-  track(name: string, idempotencyKey: string | undefined): Tracked {
+  begin(name: string, idempotencyKey: string | undefined): RequestRecord {
     return { name, idempotencyKey, after: this.#answeredIndex, indices: [] };
   }
 
   /** A node has given a write its id. */
-  attempted(requestId: string, request: Tracked): void {
+  attempted(requestId: string, request: RequestRecord): void {
     this.#attempts.set(requestId, { request, isRefused: false, index: 0 });
   }
 
@@ -155,7 +155,7 @@ export class Reference {
   }
 
   /** A client has the answer to a write. */
-  writeAnswered(request: Tracked, result: ApplyResult): void {
+  writeAnswered(request: RequestRecord, result: ApplyResult): void {
     const { name, indices, after } = request;
     this.writes += 1;
     if (indices.length === 0) violated('durability', `${name} was acknowledged, but never committed`);
@@ -175,7 +175,7 @@ export class Reference {
    * A client has the answer to a read: what it says must have been so at some time since the read began. The earliest place that fits is
    * taken, which leaves the most room for reads that are still to be answered.
    */
-  readAnswered(request: Tracked, id: string, entry: KVEntry | undefined): void {
+  readAnswered(request: RequestRecord, id: string, entry: KVEntry | undefined): void {
     this.reads += 1;
     const versions = this.#versions.get(id) ?? NEVER;
     const value = entry?.value ?? null;

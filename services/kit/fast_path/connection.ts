@@ -1,6 +1,6 @@
 /** Serves one connection, one request at a time. At the first request that it cannot serve, it hands the connection to Node's server. */
 import type { Socket } from 'node:net';
-import type { Admission, TrackedRequest } from '../admission.ts';
+import type { Admission, InFlightRequest } from '../admission.ts';
 import { errorBody, type ServiceError } from '../errors.ts';
 import { errorHeaders } from '../http_errors.ts';
 import { requestOptions } from '../request_options.ts';
@@ -17,7 +17,7 @@ export interface FastPath {
   readonly keepAliveMs: number;
   readonly connections: Set<Connection>;
   /** Returns the error to send for what a route has thrown. */
-  toError(thrown: unknown, tracked: TrackedRequest): ServiceError;
+  toError(thrown: unknown, inFlight: InFlightRequest): ServiceError;
   /** Gives a socket to Node's server, as if it had just connected. */
   handOver(socket: Socket): void;
 }
@@ -29,7 +29,7 @@ export class Connection {
   readonly #socket: Socket;
   readonly #path: FastPath;
   /** The request that is being served, if any. */
-  #tracked: TrackedRequest | null = null;
+  #inFlight: InFlightRequest | null = null;
   #hasAnswered = false;
 
   readonly #listeners = {
@@ -55,13 +55,13 @@ export class Connection {
    * has not read an earlier answer is not waited for.
    */
   closeIfIdle(): void {
-    if (this.#tracked === null) this.#socket.destroy();
+    if (this.#inFlight === null) this.#socket.destroy();
   }
 
   #received(bytes: Buffer): void {
     const socket = this.#socket;
     if (!socket.writable) return;
-    if (this.#tracked !== null) {
+    if (this.#inFlight !== null) {
       this.#putBack(bytes);
       return;
     }
@@ -82,16 +82,16 @@ export class Connection {
 
   async #serve(request: PlainRequest, { route, serialise, params, query, body }: Match): Promise<void> {
     const { admission } = this.#path;
-    const tracked = admission.begin(request, route.url, false);
-    this.#tracked = tracked;
+    const inFlight = admission.begin(request, route.url, false);
+    this.#inFlight = inFlight;
     try {
-      if (tracked.refusal !== null) throw tracked.refusal;
-      const options = requestOptions(request.headers, tracked.startMs, tracked.trace);
+      if (inFlight.refusal !== null) throw inFlight.refusal;
+      const options = requestOptions(request.headers, inFlight.startMs, inFlight.trace);
       const answer = await route.handle({ params, query, body, headers: request.headers, options });
       const status = answer.status ?? route.status;
       this.#answer({ status, headers: answer.headers, json: serialise?.(answer.body) ?? null });
     } catch (thrown) {
-      const error = this.#path.toError(thrown, tracked);
+      const error = this.#path.toError(thrown, inFlight);
       const headers = { ...route.refusalHeaders?.(), ...errorHeaders(error, !this.#hasAnswered) };
       this.#answer({ status: error.status, headers, json: JSON.stringify(errorBody(error)) });
     }
@@ -110,14 +110,14 @@ export class Connection {
   }
 
   #endRequest(status: number): void {
-    const tracked = this.#tracked;
-    this.#tracked = null;
-    if (tracked !== null) this.#path.admission.end(tracked, status);
+    const inFlight = this.#inFlight;
+    this.#inFlight = null;
+    if (inFlight !== null) this.#path.admission.end(inFlight, status);
   }
 
   #timedOut(): void {
     // Writing the response restarts the timeout.
-    if (this.#tracked !== null) return;
+    if (this.#inFlight !== null) return;
     if (this.#hasAnswered) this.#socket.destroy();
     else this.#handOver();
   }
