@@ -16,7 +16,7 @@ import { hasCode } from '../model/error.ts';
 import type { Endpoint } from '../programs/prometheus/endpoint.ts';
 import { type Engine, type StoredRun, scenarioOfChild } from '../run/index.ts';
 import { Budget } from './budget.ts';
-import { type Choice, deriveRows, type LeftOut, type PlannedRow, type Project } from './experiments.ts';
+import { type Choice, deriveRows, type LeftOut, type Project, type RowPlan } from './experiments.ts';
 import { isLaneProcess, type Lane, LaneProcess, ownLane, ROW_VARIABLE, serveLane } from './lanes.ts';
 import { lanesMax } from './room.ts';
 import { FAULT_LENGTHS_MS, ROWS, rowName } from './row_kinds.ts';
@@ -81,7 +81,7 @@ function whyInTurn({ containers, allow = [] }: WithContainers, place: Place): st
 }
 
 interface Plan {
-  readonly rows: readonly PlannedRow[];
+  readonly rows: readonly RowPlan[];
   readonly leftOut: readonly LeftOut[];
   /** Why one row runs at a time, if it does. */
   readonly inTurn: string | undefined;
@@ -91,18 +91,18 @@ class Audit {
   readonly #engine: Engine;
   readonly #options: AuditOptions;
   readonly #base: Base;
-  readonly #rows: readonly PlannedRow[];
+  readonly #rows: readonly RowPlan[];
   readonly #leftOut: readonly LeftOut[];
   /** The rows that were planned, and then left out. */
-  readonly #dropped = new Map<PlannedRow, LeftOut>();
-  readonly #results = new Map<PlannedRow, RowResult>();
-  readonly #running = new Set<PlannedRow>();
+  readonly #dropped = new Map<RowPlan, LeftOut>();
+  readonly #results = new Map<RowPlan, RowResult>();
+  readonly #running = new Set<RowPlan>();
   readonly #inTurn: string | undefined;
   readonly #lanesMax: number;
   readonly #ownLane: Lane;
   readonly #lanes: (Lane | undefined)[] = [];
   readonly #runs: (RowRuns | undefined)[] = [];
-  readonly #budget: Budget<PlannedRow>;
+  readonly #budget: Budget<RowPlan>;
   #isStopped = false;
 
   constructor(engine: Engine, options: AuditOptions, { rows, leftOut, inTurn }: Plan, lane: Lane) {
@@ -133,7 +133,7 @@ class Audit {
     };
     await (this.#lanesMax > 1 ? signals.passOn(passOn, work) : work);
     const rows = this.#rows.filter((row) => !this.#isLeftOut(row));
-    const unrun = ({ service, fault }: PlannedRow) => ({ row: unrunRow({ service, fault }) });
+    const unrun = ({ service, fault }: RowPlan) => ({ row: unrunRow({ service, fault }) });
     return {
       results: rows.map((row) => this.#results.get(row) ?? unrun(row)),
       leftOut: [...this.#leftOut, ...this.#dropped.values(), ...this.#outsideHosts()],
@@ -186,7 +186,7 @@ class Audit {
     await Promise.all(this.#runs.splice(0).map((runs) => runs?.close()));
   }
 
-  #isWanted(row: PlannedRow, isRepeated: boolean): boolean {
+  #isWanted(row: RowPlan, isRepeated: boolean): boolean {
     if (this.#isLeftOut(row)) return false;
     const repeated = isRepeated ? [] : this.#rows.filter((each) => this.#results.get(each)?.row.isUnconfirmed);
     const isFirst = this.#results.size + this.#running.size === 0;
@@ -196,15 +196,15 @@ class Audit {
     return false;
   }
 
-  #isLeftOut(row: PlannedRow): boolean {
+  #isLeftOut(row: RowPlan): boolean {
     return this.#dropped.has(row);
   }
 
-  #leaveOut(rows: readonly PlannedRow[], reason: string): void {
+  #leaveOut(rows: readonly RowPlan[], reason: string): void {
     for (const row of rows) this.#dropped.getOrInsert(row, { name: rowName(row), reason });
   }
 
-  async #perform(turn: Turn<PlannedRow>): Promise<'again' | undefined> {
+  async #perform(turn: Turn<RowPlan>): Promise<'again' | undefined> {
     const { row: planned, isRepeated } = turn;
     const { signals, note } = this.#engine;
     const earlier = this.#results.get(planned);
@@ -214,7 +214,7 @@ class Audit {
     const { row, run } = result;
     const pointless = run && whyPointless(row, run.record);
     if (pointless !== undefined) {
-      const isAlike = ({ service, fault }: PlannedRow) => service === row.service && fault.startsWith('http');
+      const isAlike = ({ service, fault }: RowPlan) => service === row.service && fault.startsWith('http');
       this.#leaveOut([planned, ...this.#rows.filter((each) => isAlike(planned) && isAlike(each))], pointless);
       return undefined;
     }
@@ -239,7 +239,7 @@ class Audit {
     return undefined;
   }
 
-  #setRunning(row: PlannedRow, isRunning: boolean): void {
+  #setRunning(row: RowPlan, isRunning: boolean): void {
     if (isRunning) this.#running.add(row);
     else this.#running.delete(row);
     const wanted = this.#budget.rows.filter((each) => !this.#isLeftOut(each));
@@ -248,7 +248,7 @@ class Audit {
   }
 
   /** Resolves with undefined if the row is left out, or a signal came before it had a run. */
-  async #runRow({ row: planned, lane }: Turn<PlannedRow>): Promise<RowResult | undefined> {
+  async #runRow({ row: planned, lane }: Turn<RowPlan>): Promise<RowResult | undefined> {
     const { service, fault, faultMs = this.#budget.pace.faultMs } = planned;
     const ofService = [...this.#results.values()].filter(({ row }) => row.service === service && row.clients);
     const isUsed = ofService.some(({ row, run }) => row.clients!.isNoticed || isSound(run!.record));
@@ -289,7 +289,7 @@ class Audit {
       read: readRow,
       conduct: (variant, stack) => {
         const startedAt = stack?.isKept ? undefined : Date.now();
-        const number = this.#rows.indexOf(this.#plannedRow(variant)) + 1;
+        const number = this.#rows.indexOf(this.#planOf(variant)) + 1;
         return this.#lanes[place]!.conduct({
           file: this.#writeScenario(variant),
           place: `${number} of ${this.#rows.length}`,
@@ -301,11 +301,11 @@ class Audit {
     return this.#runs[place];
   }
 
-  #isWaiting(row: PlannedRow): boolean {
+  #isWaiting(row: RowPlan): boolean {
     return !this.#results.has(row) && !this.#running.has(row) && !this.#isLeftOut(row);
   }
 
-  #plannedRow({ attempt }: Variant): PlannedRow {
+  #planOf({ attempt }: Variant): RowPlan {
     return this.#rows.find(({ service, fault }) => service === attempt.service && fault === attempt.fault)!;
   }
 
@@ -315,7 +315,7 @@ class Audit {
     const file = join(folder, `${rowName(variant.attempt)}.yaml`);
     data.make();
     makeFolder(folder);
-    replaceFile(file, rowScenario(this.#base, this.#plannedRow(variant), variant));
+    replaceFile(file, rowScenario(this.#base, this.#planOf(variant), variant));
     return file;
   }
 }

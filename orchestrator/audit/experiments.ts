@@ -11,7 +11,7 @@ import { GamedayError } from '../model/error.ts';
 import { FAULT_KINDS } from '../model/fault_kinds.ts';
 import { type Experiment, FAULT_LENGTHS_MS, ROW_KINDS, ROWS, type RowKind, rowName } from './row_kinds.ts';
 
-export interface PlannedRow extends Experiment {
+export interface RowPlan extends Experiment {
   /** Its fault as a scenario writes it, without a name and times. Absent if it has only a load. */
   readonly strike?: Readonly<Record<string, unknown>> | undefined;
   /** The length of its fault, if that has to be longer than usual. */
@@ -98,7 +98,7 @@ function planRow(
   project: Project,
   found: AllDependencies,
   { only, faultFor }: Choice,
-): PlannedRow | LeftOut | undefined {
+): RowPlan | LeftOut | undefined {
   const { service, fault } = row;
   const name = rowName(row);
   const strike = ROWS[fault].fault?.(targetOf(row, project, found));
@@ -129,7 +129,7 @@ function whySenseless({ service, fault }: Experiment, found: AllDependencies): s
   return fault.startsWith('http') && found.speaksHttp?.(service) === false ? `${service} speaks no HTTP` : undefined;
 }
 
-function whyUnsupported({ fault }: Experiment, strike: PlannedRow['strike'], { base: { manifest }, place }: Project) {
+function whyUnsupported({ fault }: Experiment, strike: RowPlan['strike'], { base: { manifest }, place }: Project) {
   if (fault === 'capacity') return whyNot(place, 'capacity');
   if (fault === 'growth' && place.abilities.local !== true)
     return 'Gameday does not measure the memory, descriptors and threads of these members: use the processes or compose backend';

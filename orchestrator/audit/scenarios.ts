@@ -7,7 +7,7 @@ import { CALM_MS } from '../model/clients.ts';
 import { parseDuration } from '../model/duration.ts';
 import { OTHERS } from '../model/other_alerts.ts';
 import { durationLiteral } from '../model/units.ts';
-import type { PlannedRow } from './experiments.ts';
+import type { RowPlan } from './experiments.ts';
 import { type Experiment, GROWTH_MS, ROWS, rowName, rowTitle } from './row_kinds.ts';
 
 export interface Attempt extends Experiment {
@@ -52,7 +52,7 @@ export interface Base {
   readonly ci: boolean;
 }
 
-export function rowScenario({ source: written, loadMs, ci }: Base, row: PlannedRow, options: RowOptions): string {
+export function rowScenario({ source: written, loadMs, ci }: Base, row: RowPlan, options: RowOptions): string {
   const overlay = ci ? written.ci : undefined;
   const source = { ...written, settle: overlay?.settle ?? written.settle };
   const { durationMs, ...judgement } = row.strike ? ofFault(source, row, options) : ofLoad(source, row, loadMs, ci);
@@ -85,7 +85,7 @@ export function rowScenario({ source: written, loadMs, ci }: Base, row: PlannedR
   return `${lines.join('\n')}\n`;
 }
 
-function ofFault(base: ScenarioSource, row: PlannedRow, { isUsed, isPatient, faultMs, startMs = 0 }: RowOptions) {
+function ofFault(base: ScenarioSource, row: RowPlan, { isUsed, isPatient, faultMs, startMs = 0 }: RowOptions) {
   const { hasOwnLength, isSupervised, on, isAlsoOnTested } = ROWS[row.fault];
   // A new start may take twice as long as the first.
   const restartMs = row.strike!.kill ? 1000 * Math.ceil((2 * startMs) / 1000) : 0;
@@ -107,7 +107,7 @@ function ofFault(base: ScenarioSource, row: PlannedRow, { isUsed, isPatient, fau
 }
 
 /** The plain load is judged as the team's scenario is, unless that has faults. */
-function ofLoad(base: ScenarioSource, { fault }: PlannedRow, loadMs: number, ci: boolean) {
+function ofLoad(base: ScenarioSource, { fault }: RowPlan, loadMs: number, ci: boolean) {
   const { capacity = '1/s', ...stated } = objectivesOf(base, ci);
   const conditions = Object.fromEntries(Object.entries(stated).filter(([name]) => isCondition(name)));
   // With this objective, and no other work, a run searches for the capacity.

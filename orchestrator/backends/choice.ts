@@ -18,7 +18,7 @@ import { GamedayError } from '../model/error.ts';
 import type { RunRecord } from '../model/record.ts';
 import { flagWords } from '../model/repetition.ts';
 import type { FaultPlan } from '../model/scenario.ts';
-import type { Backend, Host, PlannedRun } from '../run/index.ts';
+import type { Backend, Host, RunPlan } from '../run/index.ts';
 import { BACKENDS } from './list.ts';
 
 /** `--backend`, and the flags of all backends by their names in commander. */
@@ -121,7 +121,7 @@ export class BackendChoice {
   }
 
   /** Lets the backend prepare a scenario that it has not refused. */
-  async plan(loaded: LoadedScenario, moreArguments: readonly string[]): Promise<PlannedRun> {
+  async plan(loaded: LoadedScenario, moreArguments: readonly string[]): Promise<RunPlan> {
     const backend = this.backendFor(loaded);
     const source = await backend.prepare(loaded, this.#flags, this.#host);
     const withheld = await this.withheld();

@@ -7,7 +7,13 @@ import { keepSecretDigests } from '../files/secret_digests.ts';
 import { projectVersion } from '../inputs/project.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import { groupsOf } from '../model/groups.ts';
-import { type FaultRecord, injectionName, type PhaseName, plannedInjections, type RunRecord } from '../model/record.ts';
+import {
+  type FaultRecord,
+  initialFaultRecords,
+  injectionName,
+  type PhaseName,
+  type RunRecord,
+} from '../model/record.ts';
 import { scrapeTimes } from '../model/scrape_times.ts';
 import { type RunDirectory, writeRecord } from './directory.ts';
 
@@ -97,7 +103,7 @@ export function newRecord(directory: RunDirectory, options: NewRecordOptions, st
     startedAt: startedAt.getTime(),
     phases: [{ name: 'starting', from: startedAt.getTime() }],
     nodes: [],
-    faults: scenario.faults.flatMap(plannedInjections),
+    faults: scenario.faults.flatMap(initialFaultRecords),
     load: null,
     inconclusive: [],
   };

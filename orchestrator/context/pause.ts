@@ -2,7 +2,7 @@
 
 import { waitsForCall } from '../model/crash_points.ts';
 import { FAULTS } from '../model/fault_kinds.ts';
-import { type FaultRecord, plannedInjections, type RunRecord } from '../model/record.ts';
+import { type FaultRecord, initialFaultRecords, type RunRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 
 /** How long the load must run again before judging resumes, so that the rules' ranges are filled. */
@@ -39,7 +39,7 @@ export function withPause(record: RunRecord, lastSeen: number, until: number): R
   const start = Math.max(last?.to ?? loading.from, beforeFaults(Math.min(lastSeen, loading.to ?? lastSeen), faults));
   const isStillPaused = last !== undefined && lastSeen <= last.to;
   const { from, killedAt } = isStillPaused ? last : { from: start, killedAt: Math.max(start, lastSeen) };
-  const planned = scenario.faults.flatMap(plannedInjections);
+  const planned = scenario.faults.flatMap(initialFaultRecords);
   // A failed injection is not retried.
   const isOver = ({ recoveredAt = from, error }: FaultRecord) => recoveredAt < from || error !== undefined;
   return {

@@ -12,7 +12,7 @@ import { GamedayError } from '../model/error.ts';
 import type { RunRecord } from '../model/record.ts';
 import { expectedRunMs } from '../model/scenario.ts';
 import { type Routes, readRoutes } from '../programs/alertmanager/routes.ts';
-import { commandRules, conductEach, type Engine, type PlannedRun } from '../run/index.ts';
+import { commandRules, conductEach, type Engine, type RunPlan } from '../run/index.ts';
 import { DrillHomes, type HomeScenario } from './homes.ts';
 import { type DrillOutcome, describeCause, describeFault, drillOutcome, falseAlarm } from './outcome.ts';
 import { withPaging } from './paged.ts';
@@ -156,19 +156,19 @@ export class Drills {
     return [...runs.values()];
   }
 
-  async #plan(drills: readonly Drill[]): Promise<PlannedRun[]> {
+  async #plan(drills: readonly Drill[]): Promise<RunPlan[]> {
     for (const { loaded } of drills) {
       const refusal = await this.#engine.refusal(loaded);
       if (refusal !== undefined) throw new GamedayError('USAGE', refusal);
     }
-    const plans: PlannedRun[] = [];
+    const plans: RunPlan[] = [];
     for (const { loaded } of drills) plans.push(await this.#engine.plan(loaded));
     return plans;
   }
 
   async #runOne(
     { name, home, alerts }: Drill,
-    plan: PlannedRun,
+    plan: RunPlan,
     { runbook, failFast }: DrillOptions,
     routes: Routes | undefined,
   ): Promise<FinishedRun> {

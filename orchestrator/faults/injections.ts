@@ -2,7 +2,7 @@
 import type { ClusterNode } from '../members/types.ts';
 import { waitsForCall } from '../model/crash_points.ts';
 import { lostBy } from '../model/permanent_faults.ts';
-import { type FaultRecord, injectionName, plannedInjections, struckMembers } from '../model/record.ts';
+import { type FaultRecord, initialFaultRecords, injectionName, struckMembers } from '../model/record.ts';
 import type { FaultPlan } from '../model/scenario.ts';
 import type { Struck } from './holds.ts';
 import { isRunning } from './target.ts';
@@ -42,10 +42,10 @@ export class Injections {
 
   constructor(options: InjectionsOptions) {
     this.#options = options;
-    for (const record of options.earlier ?? options.plans.flatMap(plannedInjections))
+    for (const record of options.earlier ?? options.plans.flatMap(initialFaultRecords))
       this.#outcomes.set(injectionName(record), record);
     for (const plan of options.plans) {
-      const names = plannedInjections(plan).map(injectionName);
+      const names = initialFaultRecords(plan).map(injectionName);
       this.#byFault.set(
         plan.name,
         names.map((name, round) => ({

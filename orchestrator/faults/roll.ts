@@ -16,7 +16,7 @@ import {
 import { isAnyServing } from '../members/serving.ts';
 import type { ClusterNode } from '../members/types.ts';
 import { describeValues } from '../model/parameters.ts';
-import { type FaultRecord, plannedInjections } from '../model/record.ts';
+import { type FaultRecord, initialFaultRecords } from '../model/record.ts';
 import type { FaultPlan } from '../model/scenario.ts';
 import { parseGroupTarget } from '../model/targets.ts';
 import { hasValues, ROLL_REST_MS, type UpgradedNode } from '../model/upgrades.ts';
@@ -72,7 +72,7 @@ export class Roll {
   /** Resolves with the nodes that were moved, or with undefined if the roll has stopped. A step's record then says why. */
   async run(dueAt: number): Promise<readonly ClusterNode[] | undefined> {
     const { clock } = this.#host;
-    const first = plannedInjections(this.#plan)[0]!;
+    const first = initialFaultRecords(this.#plan)[0]!;
     for (let step = first, nextAt = dueAt; ; step = { ...first, injection: step.injection! + 1 }) {
       try {
         await untilOrSkipped(clock, Math.min(nextAt, this.#schedule.loadEndsAt), this.#signal, this.#schedule.cutShort);

@@ -10,7 +10,7 @@ import { whyNot } from '../model/capabilities.ts';
 import { errorRecord, errorText, GamedayError, hasCode, interruptedBy } from '../model/error.ts';
 import { describeNodes } from '../model/hosting.ts';
 import type { RunRecord } from '../model/record.ts';
-import { conduct, type PlannedRun } from '../run/index.ts';
+import { conduct, type RunPlan } from '../run/index.ts';
 import type { Comparison, GateContext } from './context.ts';
 import { inOwnNetwork } from './handover.ts';
 import { MoreErrors } from './measure/answers.ts';
@@ -74,7 +74,7 @@ function resultOfError(system: string, error: unknown, signal: AbortSignal, soFa
 }
 
 async function measureSides(
-  plans: ReadonlyMap<Side, PlannedRun>,
+  plans: ReadonlyMap<Side, RunPlan>,
   comparison: Comparison,
   context: GateContext,
 ): Promise<SystemResult> {
@@ -111,8 +111,8 @@ async function measureSides(
 async function planSides(
   { loaded, built, checkouts, values, stored }: Comparison,
   context: GateContext,
-): Promise<Map<Side, PlannedRun>> {
-  const plans = new Map<Side, PlannedRun>();
+): Promise<Map<Side, RunPlan>> {
+  const plans = new Map<Side, RunPlan>();
   const shellFolder = process.env.PWD ?? context.workingDirectory;
   for (const side of ['base', 'head'] as const) {
     const systems = built[side];

@@ -9,7 +9,7 @@ import { mask } from '../../basics/secrets/mask.ts';
 import type { ToolName } from '../../tools/catalogue.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { Systems } from '../inputs/manifest/systems.ts';
-import { learnProjectFiles, type PlannedRun, runInNamespaces, runRegistry, scenarioOfChild } from '../run/index.ts';
+import { learnProjectFiles, type RunPlan, runInNamespaces, runRegistry, scenarioOfChild } from '../run/index.ts';
 import type { Comparison, GateContext, GateHost } from './context.ts';
 import type { GateOptions } from './options.ts';
 import type { SystemResult } from './record.ts';
@@ -26,7 +26,7 @@ interface Handover {
 
 /** Runs `work` here, or in a child if one of the plans needs namespaces. */
 export function inOwnNetwork(
-  plans: readonly PlannedRun[],
+  plans: readonly RunPlan[],
   { loaded: _, built, ...sides }: Comparison,
   context: GateContext,
   work: () => Promise<SystemResult>,

@@ -398,7 +398,7 @@ export function describeFaultRecord(fault: FaultRecord, labels: readonly string[
 }
 
 /** Returns an initial record for each planned injection of a fault. A roll adds those of its later steps itself. */
-export function plannedInjections(plan: FaultPlan): FaultRecord[] {
+export function initialFaultRecords(plan: FaultPlan): FaultRecord[] {
   const { name, kind, target, parameters, repeat, roll, isPermanent } = plan;
   const common = {
     kind,

@@ -144,7 +144,7 @@ export interface LoadPlan {
     /** A profile that the scenario names without a `rate`. It shapes the highest level of each executor. */
     readonly profile?: string | undefined;
     /** Absent with `parts`, and in older records. */
-    readonly executors?: readonly PlannedExecutor[];
+    readonly executors?: readonly ExecutorPlan[];
     /** The script's thresholds; absent if it has none. */
     readonly thresholds?: readonly { readonly metric: string; readonly expression: string }[];
   };
@@ -205,7 +205,7 @@ export interface ScriptPart {
 }
 
 /** The load that one scenario of a script asks for. */
-export interface PlannedExecutor {
+export interface ExecutorPlan {
   readonly name: string;
   readonly levels: Levels;
   /** Set if it runs a number of iterations, so that only the run shows when it ends. */

@@ -34,7 +34,7 @@ export function hasValues(values: ParameterValues, wanted: ParameterValues): boo
  * Returns each upgrade that has `to`, with the values that its nodes may have before and after it. A target such as `leader` is
  * known only during the run, so any node may have missed an earlier upgrade.
  */
-export function plannedUpgrades({ faults, parameters = {} }: Pick<Scenario, 'faults' | 'parameters'>) {
+export function upgradeTransitions({ faults, parameters = {} }: Pick<Scenario, 'faults' | 'parameters'>) {
   let possible = [parameters];
   return rollsInOrder(faults).flatMap((fault) => {
     const { to } = fault.parameters;
@@ -48,7 +48,7 @@ export function plannedUpgrades({ faults, parameters = {} }: Pick<Scenario, 'fau
 
 /** Returns all values that a node may have after an upgrade. */
 export function upgradedValues(scenario: Pick<Scenario, 'faults' | 'parameters'>): ParameterValues[] {
-  return distinct(plannedUpgrades(scenario).flatMap(({ after }) => after));
+  return distinct(upgradeTransitions(scenario).flatMap(({ after }) => after));
 }
 
 function distinct(all: readonly ParameterValues[]): ParameterValues[] {

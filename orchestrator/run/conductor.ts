@@ -36,7 +36,7 @@ import { openRun } from './open_run.ts';
 import { pageStretched } from './stretched_pages.ts';
 
 /** A scenario that a backend is ready to run. */
-export interface PlannedRun {
+export interface RunPlan {
   readonly loaded: LoadedScenario;
   readonly backend: Backend;
   readonly source: Source;
@@ -44,7 +44,7 @@ export interface PlannedRun {
   readonly arguments: readonly string[];
 }
 
-export interface ConductOptions extends RunOptions, PlannedRun, EarlyEndOptions {
+export interface ConductOptions extends RunOptions, RunPlan, EarlyEndOptions {
   readonly systems: Systems;
   /** Exempts the run from pruning. */
   readonly keep: boolean;
@@ -166,7 +166,7 @@ export function judgingTools({ routes }: Pick<RunOptions, 'routes'>): ToolName[]
 }
 
 /** Obtains the manifest's programs, the tools of the source, and `more`. */
-export async function obtainFor(plan: PlannedRun, more: readonly ToolName[], obtaining: ObtainOptions) {
+export async function obtainFor(plan: RunPlan, more: readonly ToolName[], obtaining: ObtainOptions) {
   const { manifest, scenario } = plan.loaded;
   const values = supports(plan.backend, 'realNodes') ? [scenario.parameters!, ...upgradedValues(scenario)] : [];
   const versions = [];
@@ -185,7 +185,7 @@ export type KeptTools = Map<string, Awaited<ReturnType<typeof obtainFor>>>;
  */
 export async function obtainRunTools(
   { options, journal }: RunContext,
-  plan: PlannedRun,
+  plan: RunPlan,
   more: ToolName[] = [],
   kept?: KeptTools,
 ) {

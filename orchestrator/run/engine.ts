@@ -7,7 +7,7 @@ import type { ScenarioCatalogue } from '../inputs/scenario/catalogue.ts';
 import type { LoadedScenario } from '../inputs/scenario/load.ts';
 import type { ScenarioOptions } from '../inputs/scenario/resolve.ts';
 import type { StoredRun } from './backend.ts';
-import type { ConductOptions, PlannedRun } from './conductor.ts';
+import type { ConductOptions, RunPlan } from './conductor.ts';
 
 /** The systems of a home, and their scenarios. */
 export interface Home {
@@ -43,9 +43,9 @@ export interface Engine extends Home {
   load(file: string): Promise<LoadedScenario>;
   /** Says why the backend cannot run the scenario as the command asks. */
   refusal(loaded: LoadedScenario): Promise<string | undefined>;
-  plan(loaded: LoadedScenario): Promise<PlannedRun>;
+  plan(loaded: LoadedScenario): Promise<RunPlan>;
   /** Makes a run with a verdict and a report, and shows its progress. */
-  run(plan: PlannedRun, options: RunRequest): Promise<StoredRun>;
+  run(plan: RunPlan, options: RunRequest): Promise<StoredRun>;
   /** Shows a line of progress. */
   note(text: string): void;
 }

@@ -10,7 +10,7 @@ export type {
   Visit,
   Visitor,
 } from './backend.ts';
-export { conduct, obtainRunTools, type PlannedRun } from './conductor.ts';
+export { conduct, obtainRunTools, type RunPlan } from './conductor.ts';
 export { readConfinedRecord } from './confinement.ts';
 export type { Engine, Home, RunRequest } from './engine.ts';
 export { learnProjectFiles } from './kept_setup.ts';

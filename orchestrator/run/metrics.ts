@@ -10,7 +10,7 @@ import { objectivesAt } from '../model/fault_objectives.ts';
 import { parseThreshold, selectionText } from '../model/k6_thresholds.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { lostNodes, stopsNodes } from '../model/permanent_faults.ts';
-import { type FaultRecord, injectionName, plannedInjections } from '../model/record.ts';
+import { type FaultRecord, initialFaultRecords, injectionName } from '../model/record.ts';
 import { type LoadPlan, objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { canFail } from '../verdict/index.ts';
 
@@ -161,7 +161,7 @@ function createFaultMetrics(
     active.set({ fault, kind, target }, isActive ? 1 : 0);
     count.inc({ fault, kind }, injectedAt !== undefined && !wasInjected ? 1 : 0);
   };
-  for (const outcome of options.scenario.faults.flatMap(plannedInjections)) record(outcome);
+  for (const outcome of options.scenario.faults.flatMap(initialFaultRecords)) record(outcome);
   return record;
 }
 

@@ -2,7 +2,7 @@
 
 import { GamedayError } from '../model/error.ts';
 import type { StoredRun } from './backend.ts';
-import type { PlannedRun } from './conductor.ts';
+import type { RunPlan } from './conductor.ts';
 import type { Engine } from './engine.ts';
 import { scenarioOfChild } from './namespaces/child.ts';
 import { obtainForChild, type ParentOptions, runInNamespaces } from './namespaces/parent.ts';
@@ -35,12 +35,12 @@ export async function inTurn<Step, Result>(
 /** Conducts runs in turn. Only a run that needs namespaces gets them, so a scenario runs in a suite as it does alone. */
 export async function conductEach<Result>(
   engine: Engine,
-  plans: readonly PlannedRun[],
+  plans: readonly RunPlan[],
   options: ParentOptions,
-  conduct: (plan: PlannedRun) => Promise<Result>,
+  conduct: (plan: RunPlan) => Promise<Result>,
   isLast?: IsLast<Result>,
 ): Promise<Result[]> {
-  const perform = (plan: PlannedRun) => runInNamespaces(engine, plan, () => conduct(plan), options);
+  const perform = (plan: RunPlan) => runInNamespaces(engine, plan, () => conduct(plan), options);
   const file = scenarioOfChild();
   if (file !== undefined) {
     const plan = plans.findLast(({ loaded }) => loaded.file === file);

@@ -8,7 +8,7 @@ import { FAULTS, type FaultKind, TRIAL_FAULTS } from '../model/fault_kinds.ts';
 import { membersOf, sizeOfScenario } from '../model/groups.ts';
 import { hasLinks } from '../model/links.ts';
 import { loopbackLossAvailable } from '../programs/nftables.ts';
-import { type Backend, type Engine, type PlannedRun, scenarioOfChild } from '../run/index.ts';
+import { type Backend, type Engine, type RunPlan, scenarioOfChild } from '../run/index.ts';
 
 export interface TrialFaults {
   /** The kinds that the system supports, and that this user can inject on this machine. */
@@ -26,7 +26,7 @@ export async function planTrials(
   engine: Engine,
   loaded: LoadedScenario,
   wanted: readonly FaultKind[] = TRIAL_FAULTS,
-): Promise<TrialFaults & { readonly plan: PlannedRun }> {
+): Promise<TrialFaults & { readonly plan: RunPlan }> {
   const plain = await engine.plan(withFaults(loaded, []));
   const found = trialFaults(plain.backend, loaded);
   if (scenarioOfChild() !== undefined) return { ...found, plan: plain };

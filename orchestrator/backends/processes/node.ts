@@ -19,7 +19,7 @@ import type {
 import type { NodeClient } from '../../members/node_client.ts';
 import { moveDataAside, type Roster } from '../../members/roster.ts';
 import type { ClusterNode, ClusterOptions } from '../../members/types.ts';
-import { fileNameOf, manifestOfGroup, type Member as PlannedMember, urlOfPlace } from '../../model/groups.ts';
+import { fileNameOf, type Member as GroupMember, manifestOfGroup, urlOfPlace } from '../../model/groups.ts';
 import { sidecarName } from '../../model/members.ts';
 import { hasSecret } from '../../model/secret.ts';
 import { REMAINS_GRACE_MS } from '../../model/stop_timeout.ts';
@@ -93,7 +93,7 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
   /** The process that was seen to listen on the first port. */
   #listeningPid: number | undefined;
 
-  constructor({ name, group, position }: PlannedMember, options: MemberOptions) {
+  constructor({ name, group, position }: GroupMember, options: MemberOptions) {
     const { plan, network, registry, diskBytes, callWatcher } = options;
     const manifest = manifestOfGroup(options.manifest, group);
     const places = [...plan.nodes, ...(plan.backing ?? [])];

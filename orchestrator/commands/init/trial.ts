@@ -10,7 +10,7 @@ import type { Cluster } from '../../members/types.ts';
 import { errorRecord, GamedayError } from '../../model/error.ts';
 import { withCredentials } from '../../model/node_address.ts';
 import { hostPortOfUrl, matchingKey } from '../../model/routes.ts';
-import { obtainRunTools, openRun, type PlannedRun, runExperiment } from '../../run/index.ts';
+import { obtainRunTools, openRun, type RunPlan, runExperiment } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note } from '../cli/context.ts';
 import { createEngine } from '../run/engine.ts';
@@ -63,7 +63,7 @@ export async function whileRunning<Result>(
   }
 }
 
-async function planOf(command: Context, manifestFile: string): Promise<{ context: Context; plan: PlannedRun }> {
+async function planOf(command: Context, manifestFile: string): Promise<{ context: Context; plan: RunPlan }> {
   const { context, choice } = await chooseBackend(command, { system: manifestFile }, {});
   const [{ defaultScenario }] = (await context.systems.manifests()) as [SystemManifest];
   const [scenario] = context.catalogue.find([defaultScenario!], context.workingDirectory);

@@ -13,14 +13,7 @@ import type { ResultDocument } from '../../print/document.ts';
 import { isInNamespaces } from '../../programs/namespaces/own.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
 import { suiteResult, writtenResult } from '../../report/index.ts';
-import {
-  conductEach,
-  hasFailed,
-  type PlannedRun,
-  RunObserver,
-  type StoredRun,
-  scenarioOfChild,
-} from '../../run/index.ts';
+import { conductEach, hasFailed, RunObserver, type RunPlan, type StoredRun, scenarioOfChild } from '../../run/index.ts';
 import { chooseBackend } from '../cli/backend_choice.ts';
 import { type Context, note, printJson, programName } from '../cli/context.ts';
 import { exitCodeOfRun, worstExitCode } from '../cli/exit_code.ts';
@@ -68,12 +61,12 @@ export async function runCommand(called: Context, named: readonly string[], give
   // All are checked before the first is run: a mistake in the last one should not show after an hour.
   const scenarios: LoadedScenario[] = [];
   for (const { file } of entries) scenarios.push(await engine.load(file));
-  const plans: PlannedRun[] = [];
+  const plans: RunPlan[] = [];
   for (const loaded of scenarios) plans.push(await engine.plan(loaded));
   warnOfLeftovers(context);
   await using observer =
     flags.observe && !isInNamespaces() ? await RunObserver.start(viewerHost(context), plans) : undefined;
-  const runAndShow = async (plan: PlannedRun) => {
+  const runAndShow = async (plan: RunPlan) => {
     const share = flags.traces ?? traceShare(plan.loaded.scenario.load);
     const result = await engine.run(plan, { observer, remoteWrite, traceShare: share, hasOverview: found.length > 1 });
     return showResult(context, result, flags);

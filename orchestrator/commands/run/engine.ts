@@ -11,7 +11,7 @@ import { formatProblem } from '../../model/problems.ts';
 import { flagWords } from '../../model/repetition.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { isInNamespaces } from '../../programs/namespaces/own.ts';
-import { conduct, type Engine, ParentLink, type PlannedRun, type RunRequest, type StoredRun } from '../../run/index.ts';
+import { conduct, type Engine, ParentLink, type RunPlan, type RunRequest, type StoredRun } from '../../run/index.ts';
 import { type Context, note, programName } from '../cli/context.ts';
 import type { SetFlags } from '../cli/flags.ts';
 import { obtainProgramFolders, withProgress } from '../cli/obtain_tools.ts';
@@ -106,7 +106,7 @@ function recordedArguments(flags: Partial<RunFlags>): string[] {
 /** Conducts one run and shows its progress. */
 export async function runOne(
   context: Context,
-  plan: PlannedRun,
+  plan: RunPlan,
   { observer, row, keep = false, ...options }: RunRequest,
 ): Promise<StoredRun> {
   const progress = new RunProgress(

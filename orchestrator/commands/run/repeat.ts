@@ -3,7 +3,7 @@ import { isAbsolute, resolve } from 'node:path';
 import { isBelow } from '../../inputs/system_files.ts';
 import { runCommandText } from '../../model/repetition.ts';
 import { pathFrom } from '../../model/shell_word.ts';
-import type { PlannedRun } from '../../run/index.ts';
+import type { RunPlan } from '../../run/index.ts';
 import { type Context, programName } from '../cli/context.ts';
 import { manifestHere } from '../cli/system_choice.ts';
 
@@ -11,7 +11,7 @@ type Place = Pick<Context, 'root' | 'workingDirectory' | 'isCalledByNpm' | 'cata
   readonly systems: Pick<Context['systems'], 'home' | 'manifestFile'>;
 };
 
-export function commandToRepeat(place: Place, plan: Pick<PlannedRun, 'loaded' | 'arguments'>, seed: number): string {
+export function commandToRepeat(place: Place, plan: Pick<RunPlan, 'loaded' | 'arguments'>, seed: number): string {
   const { catalogue, workingDirectory, scripts } = place;
   const { home, manifestFile } = place.systems;
   const { file } = plan.loaded;

@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../../basics/testing/folders.ts';
 import { kubernetes } from '../../backends/kubernetes/backend.ts';
 import { processes } from '../../backends/processes/backend.ts';
 import type { StoredRun } from '../../run/backend.ts';
-import type { PlannedRun } from '../../run/conductor.ts';
+import type { RunPlan } from '../../run/conductor.ts';
 import { DrilledRunbooks } from './drilled.ts';
 
 const home = temporaryFolder();
@@ -17,7 +17,7 @@ test.each([
 ])('commands that did not start although the alert fired are %s', async (result, backend) => {
   const plan = { backend, loaded: { home, manifest: { name: 'kv', files: { runbooks: '.' } } } };
   const criteria = [{ alert: 'Down', expect: 'firing', firing: [{ from: 0, to: 1, labels: {} }] }];
-  const drilled = new DrilledRunbooks(plan as unknown as PlannedRun, ['Down'], new Map());
+  const drilled = new DrilledRunbooks(plan as unknown as RunPlan, ['Down'], new Map());
   const results = await drilled.results(
     { record: { verdict: { criteria } } } as unknown as StoredRun,
     new AbortController().signal,

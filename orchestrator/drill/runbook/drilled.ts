@@ -13,7 +13,7 @@ import { runbookVariables } from '../../model/runbook_variables.ts';
 import type { CriterionResult } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import { openRunSeries } from '../../programs/prometheus/stored.ts';
-import type { PlannedRun, StoredRun } from '../../run/index.ts';
+import type { RunPlan, StoredRun } from '../../run/index.ts';
 import { FiringWatch, knownNodes } from './firing.ts';
 import { checkQuery } from './queries.ts';
 import type { RunbookResult, StepResult } from './result.ts';
@@ -27,13 +27,13 @@ interface Runbook extends Steps {
 }
 
 export class DrilledRunbooks {
-  readonly #plan: PlannedRun;
+  readonly #plan: RunPlan;
   readonly #runbooks: readonly Runbook[];
   #run: RunContext | undefined;
   #commands = new Map<string, StepResult[]>();
 
   /** Only the system's own folder of runbooks counts: Gameday's shared ones are written for its own drills. */
-  constructor(plan: PlannedRun, alerts: readonly string[], rules: RuleSet['alerts']) {
+  constructor(plan: RunPlan, alerts: readonly string[], rules: RuleSet['alerts']) {
     const { home, manifest } = plan.loaded;
     this.#plan = plan;
     this.#runbooks = alerts.flatMap((alert) => {
@@ -47,7 +47,7 @@ export class DrilledRunbooks {
   }
 
   /** Returns the plan with a source that also runs the commands. */
-  plan(): PlannedRun {
+  plan(): RunPlan {
     return { ...this.#plan, source: { tools: this.#plan.source.tools, gather: (run) => this.#gather(run) } };
   }
 

@@ -5,7 +5,7 @@ import { messageOf } from '../../../basics/message_of.ts';
 import { type Blocked, blockedText, countText, likeliest, mayBeNeeded } from '../../model/blocked.ts';
 import { givenNodes } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { PlannedRun } from '../../run/index.ts';
+import type { RunPlan } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import { failureOfStart } from '../versions/failure.ts';
@@ -15,16 +15,11 @@ import type { Loader } from './loader.ts';
 export class Clusters {
   /** Empty between `stop` and `start`. The base comes first. */
   running: readonly Running[] = [];
-  readonly #plans: ReadonlyMap<Side, PlannedRun>;
+  readonly #plans: ReadonlyMap<Side, RunPlan>;
   readonly #contenders: readonly Contender[];
   readonly #context: GateContext;
 
-  constructor(
-    plans: ReadonlyMap<Side, PlannedRun>,
-    context: GateContext,
-    loader: Loader,
-    warn: (text: string) => void,
-  ) {
+  constructor(plans: ReadonlyMap<Side, RunPlan>, context: GateContext, loader: Loader, warn: (text: string) => void) {
     this.#plans = plans;
     this.#context = context;
     this.#contenders = [...plans].map(([side, plan]) => new Contender(side, plan, context, loader, warn));
@@ -111,7 +106,7 @@ export class Clusters {
     await Promise.all(this.#contenders.map((contender) => contender.close().catch(warn)));
   }
 
-  #start(contender: Contender, rival?: PlannedRun): Promise<Running> {
+  #start(contender: Contender, rival?: RunPlan): Promise<Running> {
     const { side, logs, hasServed: isRestart } = contender;
     return contender.start(rival?.loaded.scenario.parameters).catch((error: unknown) => {
       const hasCheckout = this.#plans.get(side)!.loaded.home !== this.#context.systems.home;

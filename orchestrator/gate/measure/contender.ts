@@ -13,7 +13,7 @@ import { readyTimeoutMs } from '../../members/readiness.ts';
 import type { Blocked } from '../../model/blocked.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { ProcessRegistry } from '../../programs/process/registry.ts';
-import { obtainRunTools, openRun, type PlannedRun } from '../../run/index.ts';
+import { obtainRunTools, openRun, type RunPlan } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import type { Side } from '../record.ts';
 import type { Loader, Site } from './loader.ts';
@@ -41,7 +41,7 @@ export class Contender {
   readonly logs: string;
   /** Whether one of its clusters has become ready. */
   hasServed = false;
-  readonly #plan: PlannedRun;
+  readonly #plan: RunPlan;
   readonly #context: GateContext;
   readonly #loader: Loader;
   readonly #warn: (text: string) => void;
@@ -52,7 +52,7 @@ export class Contender {
   readonly #journals: Journal[] = [];
   #stop: (() => Promise<void>) | undefined;
 
-  constructor(side: Side, plan: PlannedRun, context: GateContext, loader: Loader, warn: (text: string) => void) {
+  constructor(side: Side, plan: RunPlan, context: GateContext, loader: Loader, warn: (text: string) => void) {
     this.side = side;
     this.logs = join(context.directory.path, RUN_FILES.logs, `${plan.loaded.scenario.system}-${side}`);
     this.#plan = plan;

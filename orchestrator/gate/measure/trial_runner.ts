@@ -4,7 +4,7 @@ import { listText } from '../../../basics/list_text.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { scriptFile } from '../../inputs/scenario/script_file.ts';
 import { codeOf } from '../../programs/k6/imports.ts';
-import type { PlannedRun } from '../../run/index.ts';
+import type { RunPlan } from '../../run/index.ts';
 import type { GateContext } from '../context.ts';
 import { type Bills, compareCosts } from '../costs/changes.ts';
 import type { GateLoad, Side, SystemResult, Trial } from '../record.ts';
@@ -60,7 +60,7 @@ export class TrialRunner {
   #control: Trial = {};
   #startsSlowly = false;
 
-  constructor(loaded: LoadedScenario, plans: ReadonlyMap<Side, PlannedRun>, context: GateContext) {
+  constructor(loaded: LoadedScenario, plans: ReadonlyMap<Side, RunPlan>, context: GateContext) {
     this.#context = context;
     this.#evidence = new Evidence((text) => context.say('warning', text));
     this.#clusters = new Clusters(plans, context, new Loader(loaded, context), (text) => this.#evidence.note(text));

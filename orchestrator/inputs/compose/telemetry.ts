@@ -16,7 +16,7 @@ import { dockerfileOf, type Endpoint, hostNamesOf, OBSERVER_LABEL, programsOf, w
 export const INTAKE = { host: 'gameday-intake', port: 4318, url: 'http://gameday-intake:4318' } as const;
 
 /** The part of a layout that says what a run starts. A project with Gameday's labels has no `replaced`. */
-interface Planned {
+interface StartedServices {
   readonly project: ComposeProject;
   readonly started: readonly string[];
   readonly nodes: readonly Endpoint[];
@@ -127,7 +127,11 @@ function outsideOfAgent(project: ComposeProject, service: Service): string | und
 }
 
 /** Says what the service `from` finds at an address. */
-export function destinationOf({ project, started, nodes }: Planned, from: string, address: HostPort): Destination {
+export function destinationOf(
+  { project, started, nodes }: StartedServices,
+  from: string,
+  address: HostPort,
+): Destination {
   if (isLoopbackName(address.host)) return 'member';
   const name = new Hosts(project, started).behind(address)[0]?.service;
   if (name === undefined) return 'outside';
@@ -144,14 +148,14 @@ export function destinationOf({ project, started, nodes }: Planned, from: string
 }
 
 /** Lists the services that a run does not start, and whose pushes it takes. */
-export function receiversOf({ project, started, replaced }: Planned): string[] {
+export function receiversOf({ project, started, replaced }: StartedServices): string[] {
   const isPrometheus = (name: string) => [name, ...programsOf(project.services[name]!)].includes('prometheus');
   const others = Object.keys(project.services).filter((name) => !started.includes(name));
   return others.filter((name) => replaced?.has(name) || isPrometheus(name) || takesPushes(project.services[name]!));
 }
 
 /** Whether the project has something that takes pushes, so that a service may push without a setting that shows it. */
-export function mayPush({ project, started, replaced }: Planned): boolean {
+export function mayPush({ project, started, replaced }: StartedServices): boolean {
   const others = Object.keys(project.services).filter((name) => !started.includes(name));
   return (
     others.some((name) => replaced?.has(name) || (replaced !== undefined && takesPushes(project.services[name]!))) ||

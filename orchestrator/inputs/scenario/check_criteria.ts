@@ -12,9 +12,9 @@ import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';
 import { isJudgedByName } from './criteria.ts';
 import type { Path } from './document.ts';
+import { excusingWindows } from './fault_times.ts';
 import { neverJudged } from './limits.ts';
 import { objectivePath } from './overlay_objectives.ts';
-import { excusingWindows } from './planned_faults.ts';
 
 export const CRITERION_CHECKS: readonly Check[] = [
   names,

@@ -9,7 +9,7 @@ import { lengthOf } from '../../model/spans.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { SCRAPES_MIN, type Schedule, tooShortSituation } from '../rules/stretch/plan.ts';
 import type { AlertShape, CheckInput } from './check_input.ts';
-import { plannedWindows } from './planned_faults.ts';
+import { injectionWindows } from './fault_times.ts';
 
 const ALERTS_SHOWN = 5;
 
@@ -39,7 +39,7 @@ const UNKNOWN_LOAD_MS = 60_000;
 
 function plannedSchedule(scenario: Scenario, scrapeMs: number): Schedule {
   const faults = scenario.faults.flatMap((fault) =>
-    plannedWindows(fault).map(({ atMs, healAfterMs }) => ({ name: fault.name, from: atMs, to: atMs + healAfterMs })),
+    injectionWindows(fault).map(({ atMs, healAfterMs }) => ({ name: fault.name, from: atMs, to: atMs + healAfterMs })),
   );
   return {
     loading: { from: 0, to: scenario.load.durationMs || UNKNOWN_LOAD_MS },

@@ -13,7 +13,7 @@ import { fixedPositions, sidecarTargets } from '../../model/named_targets.ts';
 import { withOthers } from '../../model/other_alerts.ts';
 import type { Problem } from '../../model/problems.ts';
 import { processesIn, roundingOf, shareOf } from '../../model/process_share.ts';
-import { injectionName, plannedInjections } from '../../model/record.ts';
+import { initialFaultRecords, injectionName } from '../../model/record.ts';
 import type { FaultGroup, FaultPlan, Scenario } from '../../model/scenario.ts';
 import { standInNames } from '../../model/stand_ins.ts';
 import { meansOther, meansSame, QUORUM_TARGETS, quorumOf, SAME } from '../../model/targets.ts';
@@ -35,7 +35,7 @@ import { standInProblems } from './check_stand_ins.ts';
 import { UPGRADE_CHECKS } from './check_upgrades.ts';
 import { pointProblems } from './crash_points.ts';
 import type { FaultSource, Path, ScenarioSource } from './document.ts';
-import { injectionCount, lastHealMs } from './planned_faults.ts';
+import { injectionCount, lastHealMs } from './fault_times.ts';
 import { spikeProblems } from './spikes.ts';
 
 const RECOVERY_OBJECTIVE = 'gameday_objective_recovery_seconds';
@@ -79,7 +79,7 @@ function* names({ scenario, at }: CheckInput): Iterable<Problem> {
 
 function isInjectionOf(plan: FaultPlan, name: string): boolean {
   if (plan.roll?.isOneByOne) return name.replace(/-\d+$/, '-N') === `${plan.name}-N`;
-  return plan.repeat !== undefined && plannedInjections(plan).map(injectionName).includes(name);
+  return plan.repeat !== undefined && initialFaultRecords(plan).map(injectionName).includes(name);
 }
 
 /** Lists the targets that a manifest allows, other than `node:N`. */

@@ -10,7 +10,7 @@ import { codeOf } from '../../programs/k6/imports.ts';
 import { groupToGrow } from './added_nodes.ts';
 import type { CheckInput } from './check_input.ts';
 import { missingFor } from './fault_support.ts';
-import { plannedWindows } from './planned_faults.ts';
+import { injectionWindows } from './fault_times.ts';
 import { scriptFile } from './script_file.ts';
 
 export function* membershipProblems(input: CheckInput): Iterable<Problem> {
@@ -75,8 +75,8 @@ function lastMemberMistake(fault: FaultPlan, input: CheckInput): string | undefi
   const timesOf = (kind: string) =>
     faults
       .filter((other) => other.kind === kind && isWithin(other))
-      .flatMap((other) => plannedWindows(other).map(({ atMs }) => atMs));
-  const isLast = plannedWindows(fault).some(({ atMs }) => {
+      .flatMap((other) => injectionWindows(other).map(({ atMs }) => atMs));
+  const isLast = injectionWindows(fault).some(({ atMs }) => {
     const removed = timesOf('remove').filter((time) => time <= atMs).length + Number(fault.kind === 'replace');
     return own.length - timesOf('add').filter((time) => time > atMs).length - removed < 1;
   });

@@ -2,7 +2,7 @@
 import { messageOf } from '../../../basics/message_of.ts';
 import { describeValues, unknownParameter } from '../../model/parameters.ts';
 import type { Problem } from '../../model/problems.ts';
-import { hasValues, plannedUpgrades } from '../../model/upgrades.ts';
+import { hasValues, upgradeTransitions } from '../../model/upgrades.ts';
 import { programsOf } from '../manifest/programs.ts';
 import type { Check, CheckInput } from './check_input.ts';
 
@@ -40,7 +40,7 @@ function* destinations({ scenario, source, manifest, at }: CheckInput): Iterable
 }
 
 function* values({ scenario, manifest, at }: CheckInput): Iterable<Problem> {
-  for (const { fault, to, before, after } of plannedUpgrades(scenario)) {
+  for (const { fault, to, before, after } of upgradeTransitions(scenario)) {
     const path = ['faults', scenario.faults.indexOf(fault), 'to'];
     const mistakes = Object.entries(to).flatMap(([name, value]) => {
       const unknown = unknownParameter(name, manifest);

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { objectivesAt } from '../../model/fault_objectives.ts';
-import { plannedInjections } from '../../model/record.ts';
+import { initialFaultRecords } from '../../model/record.ts';
 import { load, mistakes } from './testing/scenario.ts';
 
 const TEXT = `version: 2
@@ -28,7 +28,7 @@ test('it holds until its alerts no longer see the fault, or the next fault begin
   const { scenario } = await load(TEXT);
   const records = scenario.faults.map((fault) => {
     const healedAt = fault.atMs + fault.healAfterMs;
-    return { ...plannedInjections(fault)[0]!, injectedAt: fault.atMs, healedAt, recoveredAt: healedAt };
+    return { ...initialFaultRecords(fault)[0]!, injectedAt: fault.atMs, healedAt, recoveredAt: healedAt };
   });
   const values = [19, 20, 44, 45, 79, 80].map((at) => objectivesAt(scenario, records, 1000 * at).write_p99?.value);
   expect(values).toEqual([0.05, 1, 1, undefined, undefined, 0.05]);
@@ -66,7 +66,7 @@ const WITH_CI = `${TEXT}ci:
 test('with --ci, a fault may be judged beside the healthy phase, and the full size keeps its figures', async () => {
   const limits = async (ci: boolean, healthy?: Record<string, number>) => {
     const { scenario } = await load(WITH_CI, { ci });
-    const records = [{ ...plannedInjections(scenario.faults[0]!)[0]!, injectedAt: 20_000 }];
+    const records = [{ ...initialFaultRecords(scenario.faults[0]!)[0]!, injectedAt: 20_000 }];
     return [19_000, 20_000].map((at) => objectivesAt(scenario, records, at, healthy).write_p99?.value);
   };
   expect(await limits(true, { write_p99: 0.5 })).toEqual([2, 1.75]);

@@ -12,7 +12,7 @@ import { noticeMs, scrapeTimes } from '../../model/scrape_times.ts';
 import { durationLiteral } from '../../model/units.ts';
 import { faultPath } from './check_faults.ts';
 import type { AlertShape, Check, CheckInput } from './check_input.ts';
-import { plannedWindows } from './planned_faults.ts';
+import { injectionWindows } from './fault_times.ts';
 
 type Alerts = CheckInput['alerts'];
 
@@ -137,8 +137,8 @@ function* overlaps({ scenario: { faults }, at }: CheckInput): Iterable<Problem> 
 }
 
 function overlap(one: FaultPlan, other: FaultPlan): boolean {
-  return plannedWindows(one).some((a) =>
-    plannedWindows(other).some((b) => a.atMs < b.atMs + b.healAfterMs && b.atMs < a.atMs + a.healAfterMs),
+  return injectionWindows(one).some((a) =>
+    injectionWindows(other).some((b) => a.atMs < b.atMs + b.healAfterMs && b.atMs < a.atMs + a.healAfterMs),
   );
 }
 

@@ -4,7 +4,7 @@ import { GamedayError } from '../../model/error.ts';
 import type { FaultPlan } from '../../model/scenario.ts';
 import { durationLiteral } from '../../model/units.ts';
 import type { ScenarioSource } from './document.ts';
-import { lastHealMs, onLoadClock } from './planned_faults.ts';
+import { lastHealMs, onLoadClock } from './fault_times.ts';
 
 /** The schema's limit for `count`. Each injection has its own series, and its own record in `run.json`. */
 const ROUNDS_MAX = 100;

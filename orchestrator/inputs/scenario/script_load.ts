@@ -10,7 +10,7 @@ import { parseRate } from '../../model/units.ts';
 import { addressValues, addressVariables } from '../../programs/k6/address_variables.ts';
 import { type Executor, parseMs, partsOf } from '../../programs/k6/executors.ts';
 import { scriptProblems, usesName } from '../../programs/k6/imports.ts';
-import { fittedLoad, GRACEFUL_STOP_MS, inspect, plannedExecutor } from '../../programs/k6/own_load.ts';
+import { fittedLoad, GRACEFUL_STOP_MS, inspect, planExecutor } from '../../programs/k6/own_load.ts';
 import { lacksSource, SET_SOURCE } from '../../programs/k6/secret_source.ts';
 import type { Locator } from './document.ts';
 import { findScript } from './folders.ts';
@@ -91,7 +91,7 @@ async function withExecutors(
   const fitted = fittedLoad(inspection, load, timeScale, rate === undefined ? undefined : parseRate(rate));
   const own = fitted.own!;
   const executors = Object.entries(own.scenarios ?? inspection.scenarios).map(([name, executor]) =>
-    plannedExecutor(name, executor as Executor, own.limitMs),
+    planExecutor(name, executor as Executor, own.limitMs),
   );
   return { ...load, ...fitted, own: { ...own, executors, ...judged } };
 }

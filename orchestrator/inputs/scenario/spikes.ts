@@ -2,7 +2,7 @@
 import type { Problem } from '../../model/problems.ts';
 import type { FaultPlan, Scenario } from '../../model/scenario.ts';
 import type { CheckInput } from './check_input.ts';
-import { plannedWindows } from './planned_faults.ts';
+import { injectionWindows } from './fault_times.ts';
 
 const FACTOR_MAX = 1000;
 
@@ -16,7 +16,7 @@ export function withSpikeTimes(scenario: Scenario): Scenario {
   const spikes = scenario.faults
     .filter((fault) => fault.kind === 'spike' && factorOf(fault) > 1 && factorOf(fault) <= FACTOR_MAX)
     .flatMap((fault) =>
-      plannedWindows(fault).map(({ atMs, healAfterMs }) => ({ atMs, forMs: healAfterMs, factor: factorOf(fault) })),
+      injectionWindows(fault).map(({ atMs, healAfterMs }) => ({ atMs, forMs: healAfterMs, factor: factorOf(fault) })),
     );
   return spikes.length === 0 ? scenario : { ...scenario, load: { ...scenario.load, spikes } };
 }

@@ -1,7 +1,7 @@
 /** Prepares a scenario for the simulator: it applies the defaults, and shortens the schedule of a sampled run. */
 import { PROFILES, plannedOperations } from '../../../loadtests/profiles.ts';
 import type { FaultPlan, Scenario, SimulatorPlan } from '../../model/scenario.ts';
-import { lastHealMs, plannedWindows } from './planned_faults.ts';
+import { injectionWindows, lastHealMs } from './fault_times.ts';
 
 export interface SimulatorOptions extends Partial<Omit<SimulatorPlan, 'sampled'>> {
   /** The share of the load that is simulated, in (0, 1]. */
@@ -69,5 +69,5 @@ function sampled(scenario: Scenario, share: number): Scenario {
 
 function keptSpans(fault: FaultPlan, isAlone: boolean): (readonly [number, number])[] {
   if (!isAlone) return [[fault.atMs, lastHealMs(fault)]];
-  return plannedWindows(fault).map(({ atMs, healAfterMs }) => [atMs, atMs + healAfterMs]);
+  return injectionWindows(fault).map(({ atMs, healAfterMs }) => [atMs, atMs + healAfterMs]);
 }

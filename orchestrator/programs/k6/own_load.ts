@@ -6,7 +6,7 @@ import { highestOf, times, withSpikes } from '../../../loadtests/lib/levels.ts';
 import { levelsOf } from '../../../loadtests/profiles.ts';
 import { INSPECT } from '../../../tools/k6/interface.ts';
 import { GamedayError } from '../../model/error.ts';
-import type { LoadPlan, PlannedExecutor } from '../../model/scenario.ts';
+import type { ExecutorPlan, LoadPlan } from '../../model/scenario.ts';
 import { entryWithoutLoneUsers } from './entry.ts';
 import { atRates, type Executor, endMs, hasRate, levelsOfExecutor, parseMs, withLevels } from './executors.ts';
 import type { K6Options } from './k6.ts';
@@ -90,7 +90,7 @@ export function fittedLoad(
   return { ...fitted, ratePerSecond: ratePerSecond ?? fitted.ratePerSecond, own: { ...fitted.own!, scenarios } };
 }
 
-export function plannedExecutor(name: string, executor: Executor, limitMs: number): PlannedExecutor {
+export function planExecutor(name: string, executor: Executor, limitMs: number): ExecutorPlan {
   const gracesMs = [executor.gracefulStop, executor.gracefulRampDown].map((text) =>
     text ? parseMs(text) : GRACEFUL_STOP_MS,
   );

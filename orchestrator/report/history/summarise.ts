@@ -9,9 +9,9 @@ import { describeNodes } from '../../model/hosting.ts';
 import {
   describeFaultRecord,
   type FaultRecord,
+  initialFaultRecords,
   injectionName,
   loadedMs,
-  plannedInjections,
   RUN_FILES,
   type RunRecord,
 } from '../../model/record.ts';
@@ -192,7 +192,7 @@ function settingsOf(record: RunRecord): HistoryEntry['settings'] {
     (fault) =>
       [
         `Fault ${fault.name}`,
-        `${describeFaultRecord(plannedInjections(fault)[0]!)} at ${formatOffset(fault.atMs)}`,
+        `${describeFaultRecord(initialFaultRecords(fault)[0]!)} at ${formatOffset(fault.atMs)}`,
       ] as const,
   );
   const objectives = [{ name: undefined, objectives: scenario.objectives }, ...scenario.faults].flatMap(

@@ -16,7 +16,7 @@ import { EXIT, type ExitCode, QuietExit } from '../../model/exit_code.ts';
 import { answerReading, type ReadingRequest } from '../../programs/k6/reading.ts';
 import { inOwn, type Namespace } from '../../programs/namespaces/own.ts';
 import { type Entrance, openEntrance } from '../../programs/relay.ts';
-import { judgingTools, obtainFor, type PlannedRun } from '../conductor.ts';
+import { judgingTools, obtainFor, type RunPlan } from '../conductor.ts';
 import type { Engine, RunRequest } from '../engine.ts';
 import { scenarioOfChild, sendResult } from './child.ts';
 import { createForwarder } from './forwarder.ts';
@@ -25,7 +25,7 @@ import { SCENARIO_VARIABLE, type ToChild, type ToParent } from './messages.ts';
 export type ParentOptions = Pick<RunRequest, 'remoteWrite' | 'routes' | 'observer'>;
 
 /** Obtains the tools and programs of a run in advance, because nothing can be downloaded inside a network namespace. */
-export async function obtainForChild(engine: Engine, plan: PlannedRun, options: ParentOptions): Promise<void> {
+export async function obtainForChild(engine: Engine, plan: RunPlan, options: ParentOptions): Promise<void> {
   if (!plan.source.namespaces?.length || scenarioOfChild() !== undefined) return;
   await engine.withProgress((obtaining) => obtainFor(plan, judgingTools(options), obtaining));
   if (plan.source.obtain) await engine.withProgress(plan.source.obtain);
@@ -51,7 +51,7 @@ export function startAgain(engine: Engine, namespaces: readonly Namespace[], opt
  */
 export async function runInNamespaces<Result>(
   engine: Engine,
-  plan: PlannedRun,
+  plan: RunPlan,
   work: () => Promise<Result>,
   options: ParentOptions = {},
 ): Promise<Result> {

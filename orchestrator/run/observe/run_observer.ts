@@ -7,7 +7,7 @@ import type { RunRecord } from '../../model/record.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { dashboardLink } from '../../programs/grafana/server.ts';
 import type { StoredRun } from '../backend.ts';
-import type { PlannedRun } from '../conductor.ts';
+import type { RunPlan } from '../conductor.ts';
 import { servePages, showRun } from './finished_run.ts';
 import { Viewer, type ViewerHost } from './viewer.ts';
 
@@ -26,7 +26,7 @@ export class RunObserver implements AsyncDisposable {
   }
 
   /** Grafana is ready before the first run begins, so that its start takes no CPU time from the nodes. */
-  static async start(host: ViewerHost, plans: readonly PlannedRun[]): Promise<RunObserver> {
+  static async start(host: ViewerHost, plans: readonly RunPlan[]): Promise<RunObserver> {
     const isLive = plans.every(({ backend }) => supports(backend, 'live'));
     const observer = new RunObserver(host, await Viewer.start(host, 'observe'), isLive);
     if (!isLive) {

@@ -22,7 +22,7 @@ import { RUN_FILES } from '../../model/record.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
-import { type KeptTools, obtainRunTools, type PlannedRun } from '../conductor.ts';
+import { type KeptTools, obtainRunTools, type RunPlan } from '../conductor.ts';
 import type { Engine } from '../engine.ts';
 import type { Experiment } from '../experiment.ts';
 import { learnProjectFiles } from '../kept_setup.ts';
@@ -51,7 +51,7 @@ const nothing = () => {};
  * if a tool cannot be had or the nodes cannot be removed, and with the signal's reason unless the trial had an objection by then.
  * Any other failure is the result's `problem`.
  */
-export async function runTrial(engine: Engine, plan: PlannedRun, given: TrialOptions): Promise<TrialResult> {
+export async function runTrial(engine: Engine, plan: RunPlan, given: TrialOptions): Promise<TrialResult> {
   const { root, directories } = engine;
   const { manifestFile } = engine.systems;
   const { signal } = given;

@@ -8,7 +8,7 @@ import { waitsForCall } from '../../../model/crash_points.ts';
 import { GamedayError } from '../../../model/error.ts';
 import { picksOf } from '../../../model/group_picks.ts';
 import { membersOf } from '../../../model/groups.ts';
-import { injectionName, plannedInjections } from '../../../model/record.ts';
+import { initialFaultRecords, injectionName } from '../../../model/record.ts';
 import type { FaultPlan } from '../../../model/scenario.ts';
 import { podsOf, sizeOf } from '../layout.ts';
 import { ROLE_LABEL } from '../types.ts';
@@ -30,7 +30,7 @@ export async function workflow(loaded: LoadedScenario, options: WorkflowOptions)
   const templates: object[] = [];
   const children: string[] = [];
   for (const plan of loaded.scenario.faults) {
-    for (const [place, injection] of plannedInjections(plan).entries()) {
+    for (const [place, injection] of initialFaultRecords(plan).entries()) {
       const name = injectionName(injection);
       const chaos = await chaosOf(loaded, plan, options.namespace, new Prng(options.seed).fork('faults').fork(name));
       const parts = chaos.map((each, part) => ({

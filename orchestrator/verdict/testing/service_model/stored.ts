@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Recorder } from '../../../load/recorder.ts';
 import { readRecoveries } from '../../../load/recoveries.ts';
-import { plannedExecutor } from '../../../programs/k6/own_load.ts';
+import { planExecutor } from '../../../programs/k6/own_load.ts';
 import { parseLoadSummary } from '../../../programs/k6/summary.ts';
 import { concludeRun } from '../../conclusion.ts';
 import { crossedThresholds } from '../../thresholds.ts';
@@ -26,7 +26,7 @@ export async function storeCase(given: Case, folder: string) {
   const { fault, durationMs, seed } = given;
   // The recorder reads what was pushed up to the present, and the phase of the second follows from the seed.
   const from = 8000 * Math.floor(Date.now() / 8000) - 200_000 + ((seed * 7919) % 1000);
-  const executor = plannedExecutor('default', executorOf(given), durationMs);
+  const executor = planExecutor('default', executorOf(given), durationMs);
   const played = new PlayedLoad(given, executor.levels, from);
   const to = from + Math.round(played.endMs);
   const times = fault && {

@@ -23,7 +23,7 @@ import {
   startJob,
   widthOf,
 } from '../../../../orchestrator/index.ts';
-import { CATALOGUE, type Planned } from './catalogue.ts';
+import { CATALOGUE, type ScaleRunPlan } from './catalogue.ts';
 import { fitAll, toSeries } from './findings.ts';
 import { type Headline, writeSummaryReport } from './report.ts';
 import { runAll, type ScaleRun } from './runs.ts';
@@ -83,7 +83,7 @@ export async function scaleCommand(context: Context, flags: ScaleFlags): Promise
   return exitCode;
 }
 
-function selectRuns({ ci, only }: ScaleFlags): Planned[] {
+function selectRuns({ ci, only }: ScaleFlags): ScaleRunPlan[] {
   const all = CATALOGUE.filter(({ isQuick }) => isQuick || !ci);
   const groups = [...new Set(all.map(({ group }) => group))];
   const wanted = only?.split(',').map((word) => word.trim()) ?? groups;

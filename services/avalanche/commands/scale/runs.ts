@@ -7,9 +7,9 @@ import { mapConcurrently } from '../../../../basics/map_concurrently.ts';
 import { parseJson } from '../../../../basics/or_undefined.ts';
 import { gamedayCommand, type Result, RUN_FILES, type RunRecord } from '../../../../orchestrator/index.ts';
 import type { SimulationFigures } from '../../../../simulator/cluster/figures.ts';
-import type { Planned } from './catalogue.ts';
+import type { ScaleRunPlan } from './catalogue.ts';
 
-export interface ScaleRun extends Planned {
+export interface ScaleRun extends ScaleRunPlan {
   readonly result: Result | 'error';
   /** Why the run did not pass; empty if it did. */
   readonly reasons: readonly string[];
@@ -33,7 +33,7 @@ export interface RunsOptions {
 }
 
 /** Starts the largest runs first, so that all workers end at about the same time. @returns the runs in the order of the plan */
-export async function runAll(plan: readonly Planned[], options: RunsOptions): Promise<ScaleRun[]> {
+export async function runAll(plan: readonly ScaleRunPlan[], options: RunsOptions): Promise<ScaleRun[]> {
   const queue = plan.toSorted((a, b) => b.nodes - a.nodes);
   const runs = await mapConcurrently(queue, options.workers, async (planned): Promise<ScaleRun> => {
     if (options.signal.aborted) return { ...planned, ...INTERRUPTED, wallSeconds: 0 };
@@ -48,7 +48,7 @@ export async function runAll(plan: readonly Planned[], options: RunsOptions): Pr
 const INTERRUPTED = { result: 'inconclusive', reasons: ['interrupted'] } as const;
 
 async function runOne(
-  { words }: Planned,
+  { words }: ScaleRunPlan,
   options: RunsOptions,
 ): Promise<Pick<ScaleRun, 'result' | 'reasons' | 'made'>> {
   const { root, directory: base, flags, signal } = options;

@@ -51,12 +51,12 @@ function earliestStart(fault: FaultPlan, byName: ReadonlyMap<string, FaultPlan>)
  * Returns the injections in which `outside` lets an alert fire. Unless it is named, a permanent fault excuses only the
  * recovery.
  */
-export function excusingWindows(fault: FaultPlan, outside: string): ReturnType<typeof plannedWindows> {
-  return plannedWindows(fault.isPermanent && outside !== fault.name ? { ...fault, healAfterMs: 0 } : fault);
+export function excusingWindows(fault: FaultPlan, outside: string): ReturnType<typeof injectionWindows> {
+  return injectionWindows(fault.isPermanent && outside !== fault.name ? { ...fault, healAfterMs: 0 } : fault);
 }
 
 /** Returns the planned start and length of each injection of a fault. */
-export function plannedWindows(fault: FaultPlan): { readonly atMs: number; readonly healAfterMs: number }[] {
+export function injectionWindows(fault: FaultPlan): { readonly atMs: number; readonly healAfterMs: number }[] {
   const { atMs, healAfterMs, roll, repeat = roll } = fault;
   return Array.from({ length: injectionCount(fault) }, (_, place) => ({
     atMs: atMs + eventWaitMs(fault) + place * (repeat?.everyMs ?? 0),
