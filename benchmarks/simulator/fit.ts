@@ -46,7 +46,7 @@ const FACTORS: readonly (readonly [prior: number, ...names: (keyof CostTable | k
   [PRIOR.profiled, 'attempt', 'verify'],
   [PRIOR.profiled, 'vertex', 'step'],
   [PRIOR.profiled, 'commit', 'committed'],
-  [PRIOR.profiled, 'request', 'transaction', 'job', 'intake', 'final'],
+  [PRIOR.profiled, 'request', 'transaction', 'job', 'vertexTransaction', 'final'],
   [PRIOR.profiled, 'messageUs'],
   [PRIOR.other, 'statement', 'report'],
   [PRIOR.other, 'cleanUp'],

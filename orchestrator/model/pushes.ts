@@ -33,7 +33,7 @@ export interface AgentScrape {
   readonly intervalMs: number;
 }
 
-/** What the intake says when it is asked in place of a store. */
+/** What the receiver says when it is asked in place of a store. */
 export const NO_QUERIES =
   'a service queries a store that the run does not start, and gets 404: unless that is Prometheus, give it the label `gameday.observer: "false"`';
 

@@ -116,8 +116,8 @@ export type Visitor<Argument> = (
 
 /** The part of a live run that differs between backends. `liveSource` makes a source of it. */
 export interface ClusterDriver {
-  /** The port of the intake, if Gameday cannot tell the nodes where to push. */
-  readonly intakePort?: number;
+  /** The port of the receiver, if Gameday cannot tell the nodes where to push. */
+  readonly receiverPort?: number;
   /** The tools that its nodes and faults need. */
   readonly tools?: readonly ToolName[];
   /** Resolves when every node is ready. If it rejects, nothing is left running. */

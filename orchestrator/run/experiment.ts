@@ -76,7 +76,7 @@ export interface Watcher {
   prometheusUrl?(): string;
   prometheusApi?(): PromApi;
   /** Takes what the nodes push, once `beforeStart` has resolved. */
-  readonly intake?: Pick<Pushes, 'clusterOptions'>;
+  readonly receiver?: Pick<Pushes, 'clusterOptions'>;
   /** Called again and again during the load, which it may end by throwing. */
   tick?(): void;
   /** Called whenever something changes that `gameday resume` would need. */
@@ -388,7 +388,7 @@ export class Experiment {
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal,
       leadsExporters: leadsExporters(manifest),
-      ...this.#watcher.intake?.clusterOptions(),
+      ...this.#watcher.receiver?.clusterOptions(),
       ...this.#faults.clusterOptions(),
       onUnexpectedExit: (node, status, details) => this.#exits.note(node, status, details),
     };

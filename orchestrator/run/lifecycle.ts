@@ -43,9 +43,9 @@ export async function runExperiment<Result>(
 ): Promise<Result> {
   let sink: Receiver | undefined;
   const start = async (options: ClusterOptions) => {
-    if (options.leadsExporters && procedure.intake === undefined) sink = await startSink();
-    const intake = sink && { otlpEndpoint: `http://127.0.0.1:${sink.port}`, isUntraced: true };
-    return driver.start({ ...options, ...intake, ...procedure.clusterOptions }, run);
+    if (options.leadsExporters && procedure.receiver === undefined) sink = await startSink();
+    const receiver = sink && { otlpEndpoint: `http://127.0.0.1:${sink.port}`, isUntraced: true };
+    return driver.start({ ...options, ...receiver, ...procedure.clusterOptions }, run);
   };
   const experiment = new Experiment(run, { ...driver, start }, procedure);
   try {

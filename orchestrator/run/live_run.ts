@@ -157,11 +157,11 @@ class LiveRun {
     });
   }
 
-  procedure({ hidesNodes, intakePort }: ClusterDriver): Procedure<void> {
+  procedure({ hidesNodes, receiverPort }: ClusterDriver): Procedure<void> {
     const { traceShare, killedRun } = this.#options;
     const prometheusUrl = () => this.#prometheus!.url;
     return {
-      beforeStart: () => this.#startWatching(intakePort),
+      beforeStart: () => this.#startWatching(receiverPort),
       steps: async (experiment) => {
         this.experiment = experiment;
         this.#sampler = new MemberSampler(experiment.cluster, this.#metrics.metrics, this.#journal.directory.path);
@@ -198,7 +198,7 @@ class LiveRun {
       silence: () => this.#server!.silence(),
       prometheusUrl,
       prometheusApi: () => this.#prometheus!.api,
-      intake: this.#pushes,
+      receiver: this.#pushes,
       tick: () => this.#pushes.assertMetrics(Date.now() - (this.experiment.loadStartedAt || Date.now())),
       keep: (state) =>
         writeResumeState(this.#journal.directory.path, {
@@ -338,14 +338,14 @@ class LiveRun {
   }
 
   /** Starts what receives the nodes' telemetry. */
-  async #startWatching(intakePort: number | undefined): Promise<void> {
+  async #startWatching(receiverPort: number | undefined): Promise<void> {
     const { emit, killedRun } = this.#options;
     this.#prometheus = killedRun?.prometheus();
     if (this.#prometheus) emit({ type: 'prometheus', url: this.#prometheus.url });
     else emit({ type: 'phase', phase: 'starting', expectedMs: 0 });
     this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
-    await this.#pushes.start(intakePort);
+    await this.#pushes.start(receiverPort);
     await this.#machine.start();
     if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
   }
@@ -420,8 +420,8 @@ class LiveRun {
     const { record } = this.#journal;
     const reception = this.experiment.cluster.front?.reception;
     if (reception === undefined) return;
-    const intakes = await measureReceived(reception, record, this.#prometheus!.api);
-    this.#journal.update({ routes: { ...record.routes!, intakes } });
+    const received = await measureReceived(reception, record, this.#prometheus!.api);
+    this.#journal.update({ routes: { ...record.routes!, intakes: received } });
   }
 
   /** This is only a warning, so an error of its queries is ignored. */

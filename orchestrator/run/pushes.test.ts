@@ -31,7 +31,7 @@ test('nodes without pages get their time to push, and then the advice names both
   expect(() => pushesOf('keep').pushes.takePlaceOfScrapes(NO_PAGES)).toThrow(NO_PAGES);
 });
 
-test('a run has an intake without traces, too, and what it refuses is said and recorded', async () => {
+test('a run has a receiver without traces, too, and what it refuses is said and recorded', async () => {
   const { pushes, record, events } = pushesOf();
   await pushes.start(undefined);
   try {

@@ -1,4 +1,4 @@
-/** The intake of a live run: what the system has pushed to it, what was refused, and what is still to come. */
+/** The receiver of a live run: what the system has pushed to it, what was refused, and what is still to come. */
 
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -17,9 +17,9 @@ import { leadsExporters } from '../model/exporters.ts';
 import { NO_QUERIES } from '../model/pushes.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS } from '../model/scrape_times.ts';
-import { type Intake, startIntake } from '../programs/otlp/intake.ts';
 import type { Batch } from '../programs/otlp/metrics.ts';
 import type { Report } from '../programs/otlp/receiver.ts';
+import { type ReceiverThread, startReceiverThread } from '../programs/otlp/receiver_thread.ts';
 import type { Prometheus } from '../programs/prometheus/server.ts';
 import { teamSettings } from './prometheus/receivers.ts';
 import { renamedMetrics, TAKEN_FROM_PUSHES } from './prometheus/taken_names.ts';
@@ -49,7 +49,7 @@ export class Pushes {
   /** What to say if metrics are pushed. */
   readonly #doubts = new Set<string>();
   readonly #said = new Set<string>();
-  #intake: Intake | undefined;
+  #receiver: ReceiverThread | undefined;
   /** Whether it is the user who has to tell the nodes where to push. */
   #isAddressUntold = false;
   /** Why the nodes are not scraped, if the run can only go on because they may push. */
@@ -82,10 +82,10 @@ export class Pushes {
   }
 
   get url(): string | undefined {
-    return this.#intake?.url;
+    return this.#receiver?.url;
   }
 
-  /** @param usualPort see `ClusterDriver.intakePort`. If it is taken, the run gets another one. */
+  /** @param usualPort see `ClusterDriver.receiverPort`. If it is taken, the run gets another one. */
   async start(usualPort: number | undefined): Promise<void> {
     if (!this.#isLed && !this.#isTraced) return;
     const { options, journal } = this.#context;
@@ -93,9 +93,9 @@ export class Pushes {
     const earlier = killedRun?.state.intakeUrl ?? killedRun?.state.plan?.otlpEndpoint;
     const spanFile = traceShare === 0 ? undefined : join(journal.directory.path, RUN_FILES.spans);
     const start = (port?: number) =>
-      startIntake({ port, spanFile, reserved: TAKEN_FROM_PUSHES }, (report) => this.#note(report));
+      startReceiverThread({ port, spanFile, reserved: TAKEN_FROM_PUSHES }, (report) => this.#note(report));
     const wanted = earlier === undefined ? usualPort : Number(new URL(earlier).port);
-    this.#intake = await start(wanted).catch((error: NodeJS.ErrnoException) => {
+    this.#receiver = await start(wanted).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE') throw error;
       if (earlier !== undefined)
         this.#warn(`${earlier} is already in use, so the telemetry that the nodes push does not reach the run`);
@@ -124,7 +124,7 @@ export class Pushes {
 
   /** Pushes wait until this names a Prometheus. After null, they are dropped. */
   forwardTo(prometheusUrl: string | null): void {
-    this.#intake?.forwardTo(prometheusUrl);
+    this.#receiver?.forwardTo(prometheusUrl);
   }
 
   /**
@@ -177,7 +177,7 @@ export class Pushes {
   }
 
   async stop(): Promise<void> {
-    await this.#intake?.stop();
+    await this.#receiver?.stop();
   }
 
   #record(): void {

@@ -18,7 +18,7 @@ export interface ElsewhereFlags {
 }
 
 /** OTLP's own port may belong to the team's collector. */
-const INTAKE_PORT = 14_318;
+const RECEIVER_PORT = 14_318;
 
 export const elsewhere: Backend<ElsewhereFlags> = {
   name: 'elsewhere',
@@ -65,7 +65,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
         `the manifest of ${manifest.name} has no ${lack}: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
       );
     }
-    return liveSource({ tools: systemTools(manifest), start: connectElsewhere, intakePort: INTAKE_PORT });
+    return liveSource({ tools: systemTools(manifest), start: connectElsewhere, receiverPort: RECEIVER_PORT });
   },
 };
 

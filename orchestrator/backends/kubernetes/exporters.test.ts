@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { leadPods } from './exporters.ts';
 
-const INTAKE = 'http://gameday-intake:4318';
+const RECEIVER = 'http://gameday-intake:4318';
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
 const VENDOR = 'https://vendor.invalid';
 const CONFIGURATION = `
@@ -33,14 +33,14 @@ function lead(settings: Partial<Container>) {
 const endpoint = (value: string) => ({ env: [{ name: ENDPOINT, value }] });
 
 test.each<[Partial<Container>, string]>([
-  [{}, INTAKE],
-  [endpoint(VENDOR), INTAKE],
-  [endpoint('http://$(HOST_IP):4317'), INTAKE],
-  [endpoint('http://relay.production:4317'), INTAKE],
-  [endpoint('http://tempo:4317'), INTAKE],
+  [{}, RECEIVER],
+  [endpoint(VENDOR), RECEIVER],
+  [endpoint('http://$(HOST_IP):4317'), RECEIVER],
+  [endpoint('http://relay.production:4317'), RECEIVER],
+  [endpoint('http://tempo:4317'), RECEIVER],
   [endpoint('http://relay:4317'), 'http://relay:4317'],
-  [{ envFrom: [{ secretRef: { name: 'vendor' } }] }, INTAKE],
-  [{ env: [{ name: ENDPOINT, valueFrom: { secretKeyRef: { name: 'vendor', key: ENDPOINT } } }] }, INTAKE],
+  [{ envFrom: [{ secretRef: { name: 'vendor' } }] }, RECEIVER],
+  [{ env: [{ name: ENDPOINT, valueFrom: { secretKeyRef: { name: 'vendor', key: ENDPOINT } } }] }, RECEIVER],
 ])('a container with %j sends to %s', (settings, value) => {
   expect(lead(settings).api.env!.filter(({ name }) => name === ENDPOINT)).toEqual([{ name: ENDPOINT, value }]);
 });
@@ -48,14 +48,14 @@ test.each<[Partial<Container>, string]>([
 test("the team's collector sends to the runner, and the run says so", () => {
   const { relay, objects, notes } = lead({ envFrom: [{ secretRef: { name: 'vendor' } }] });
   expect(relay.args).toEqual([`--config=env:${relay.env![0]!.name}`]);
-  expect(relay.env![0]!.value).toContain(INTAKE);
+  expect(relay.env![0]!.value).toContain(RECEIVER);
   expect(JSON.stringify(relay)).not.toContain(VENDOR);
   expect(notes).toEqual([
     expect.stringMatching(/^api .*vendor.invalid/),
     expect.stringMatching(/^relay .*vendor.invalid/),
     'agent.yaml points to the run instead of vendor.invalid',
   ]);
-  expect(JSON.stringify(objects[0])).toContain(`url: ${INTAKE}/api/v1/write`);
+  expect(JSON.stringify(objects[0])).toContain(`url: ${RECEIVER}/api/v1/write`);
   const runner = { 'gameday/role': 'runner' };
   expect(objects.at(-1)).toMatchObject({
     kind: 'Service',

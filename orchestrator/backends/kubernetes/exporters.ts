@@ -1,4 +1,4 @@
-/** Leads the exporters of a system's pods to the runner, which has the run's intake. */
+/** Leads the exporters of a system's pods to the runner, which has the run's receiver. */
 
 import { posix } from 'node:path';
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
@@ -17,9 +17,9 @@ import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { leadCollectorCommand } from '../collector_command.ts';
 import { ROLE_LABEL, RUNNER } from './types.ts';
 
-export const INTAKE_PORT = 4318;
+export const RECEIVER_PORT = 4318;
 const SERVICE = 'gameday-intake';
-const INTAKE = `http://${SERVICE}:${INTAKE_PORT}`;
+const RECEIVER = `http://${SERVICE}:${RECEIVER_PORT}`;
 /** Stands for a value that only the cluster knows, such as the address of a machine with the team's agent. */
 const UNKNOWN = 'unknown';
 
@@ -37,7 +37,7 @@ export interface LedPods {
   readonly intervalsMs: number[];
 }
 
-/** Changes the objects, and adds the service of the intake to them. */
+/** Changes the objects, and adds the service of the receiver to them. */
 export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
   const scraped = groupsOf(manifest).flatMap((group) => group.ports.map(({ first }) => first));
   const pods = objects.flatMap((object) => {
@@ -48,7 +48,11 @@ export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
   const isService = ({ host }: HostPort) => serviceAt(host, objects) !== undefined;
   const destinationOf = (address: HostPort) =>
     isService(address) || isLoopbackName(address.host) ? 'member' : 'outside';
-  const leading = { intake: INTAKE, destinationOf, isScraped: (port: number) => scraped.includes(port) } as const;
+  const leading = {
+    receiverUrl: RECEIVER,
+    destinationOf,
+    isScraped: (port: number) => scraped.includes(port),
+  } as const;
   const containers = pods.flatMap((pod) =>
     [...(pod.spec.initContainers ?? []), ...pod.spec.containers].map((container) => {
       const environment = environmentOf(container, objects);
@@ -66,7 +70,7 @@ export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
       withCollector.some((other) =>
         isLoopbackName(address.host) ? other === pod : leadsTo(serviceAt(address.host, objects), other),
       );
-    const led: LedVariables = collector ?? leadVariables(environment, { intake: INTAKE, stays });
+    const led: LedVariables = collector ?? leadVariables(environment, { receiverUrl: RECEIVER, stays });
     const kept = (container.env ?? []).filter(({ name }) => !(name in led.variables) && !led.unset?.includes(name));
     container.env = [...kept, ...Object.entries(led.variables).map(([name, value]) => ({ name, value }))];
     if (collector === undefined) all.intervalsMs.push(intervalAtHomeMs(environment));
@@ -74,7 +78,7 @@ export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
     for (const key of ['notes', 'warnings'] as const) all[key].push(...led[key].map((text) => `${pod.name} ${text}`));
   }
   all.notes.push(...leadFiles(objects, isService));
-  const spec = { selector: { [ROLE_LABEL]: RUNNER }, ports: [{ port: INTAKE_PORT }] };
+  const spec = { selector: { [ROLE_LABEL]: RUNNER }, ports: [{ port: RECEIVER_PORT }] };
   objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec });
   return all;
 }
@@ -86,7 +90,7 @@ function leadFiles(objects: readonly Other[], isService: (address: HostPort) => 
   for (const { data } of objects.filter(({ kind }) => kind === 'ConfigMap'))
     for (const [file, old] of Object.entries(data ?? {})) {
       if (!old.includes('\n') || old.includes('pipelines:')) continue;
-      const { text, hosts } = leadText(old, { intake: INTAKE, stays });
+      const { text, hosts } = leadText(old, { receiverUrl: RECEIVER, stays });
       data![file] = text;
       notes.push(...hosts.map((host) => `${file} points to the run instead of ${host}`));
     }

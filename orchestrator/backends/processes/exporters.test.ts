@@ -12,7 +12,7 @@ import { openEntrance } from '../../programs/relay.ts';
 import { type ExporterOptions, leadCommand } from './exporters.ts';
 import { withOtlpPorts } from './otlp_ports.ts';
 
-const INTAKE = 'http://127.0.0.1:7';
+const RECEIVER = 'http://127.0.0.1:7';
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
 const home = mkdtempSync(join(tmpdir(), 'gameday-exporters-'));
 afterAll(() => rmSync(home, { recursive: true }));
@@ -29,7 +29,7 @@ function lead(command: Partial<NodeCommand>, options: Partial<ExporterOptions> =
   return leadCommand(
     whole,
     { name: 'shop', instance },
-    { home, plan, leadsExporters: true, otlpEndpoint: INTAKE, ...options },
+    { home, plan, leadsExporters: true, otlpEndpoint: RECEIVER, ...options },
   );
 }
 
@@ -37,11 +37,11 @@ test("the default, the manifest's and a .env file's addresses lead to the run, b
   writeFileSync(join(home, 'shop.env'), 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT=https://vendor.invalid/v1/metrics\n');
   const endpointAfter = (url: string) => lead({ environment: { [ENDPOINT]: url } }).environment[ENDPOINT];
   expect(['', 'http://localhost:4318', 'https://vendor.invalid:5000'].map(endpointAfter)).toEqual(
-    Array(3).fill(INTAKE),
+    Array(3).fill(RECEIVER),
   );
   expect(endpointAfter('http://localhost:5000')).toBe('http://localhost:5000');
   expect(lead({ arguments: ['--env-file=shop.env'] }).environment).toMatchObject({
-    OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: `${INTAKE}/v1/metrics`,
+    OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: `${RECEIVER}/v1/metrics`,
   });
 });
 
@@ -54,7 +54,7 @@ test('so do those in the command line', () => {
     '',
     `${ENDPOINT}="${url}" exec server`,
   ];
-  expect(lead({ arguments: words('https://vendor.invalid') }).arguments).toEqual(words(INTAKE));
+  expect(lead({ arguments: words('https://vendor.invalid') }).arguments).toEqual(words(RECEIVER));
 });
 
 test.each([
@@ -68,30 +68,30 @@ test.each([
   );
   const led = lead({ arguments: words });
   const [, variable] = /--config=env:(\w+)$/.exec(led.arguments.at(-1)!)!;
-  expect(led.environment[variable!]).toContain(INTAKE);
+  expect(led.environment[variable!]).toContain(RECEIVER);
   expect(JSON.stringify(led)).not.toMatch(/vendor.invalid|otel.yaml/);
 });
 
 test("a usual port of OTLP leads to the run, but only for the run's members", async () => {
-  const intake = await openEntrance('127.0.0.1', 0, (socket) => socket.end('the run'));
+  const receiver = await openEntrance('127.0.0.1', 0, (socket) => socket.end('the run'));
   const port = await freePort();
   let ids = [process.pid];
   const cluster = { all: [{ member: { processes: { ids: () => ids } } }] } as unknown as Cluster;
-  const options = { otlpEndpoint: `http://127.0.0.1:${intake.port}`, leadsExporters: true, onLed: () => undefined };
+  const options = { otlpEndpoint: `http://127.0.0.1:${receiver.port}`, leadsExporters: true, onLed: () => undefined };
   // A port that another program has is left to it.
-  const driver = withOtlpPorts({ start: async () => cluster }, [intake.port, port]);
+  const driver = withOtlpPorts({ start: async () => cluster }, [receiver.port, port]);
   try {
     await driver.start(options as unknown as ClusterOptions, {} as RunContext);
     expect(await text(connect(port, '127.0.0.1'))).toBe('the run');
     ids = [];
     expect(await text(connect(port, '127.0.0.1'))).toBe('');
   } finally {
-    intake.close();
+    receiver.close();
     await driver.close!();
   }
 });
 
-test("without an intake nothing is exported, and Gameday's own systems are left alone", () => {
+test("without a receiver nothing is exported, and Gameday's own systems are left alone", () => {
   const environment = { [ENDPOINT]: 'https://vendor.invalid' };
   expect(lead({ environment }, { otlpEndpoint: undefined }).environment).toMatchObject({
     [ENDPOINT]: 'http://nowhere.invalid',

@@ -25,7 +25,7 @@ export interface Sender {
   readonly instance: string | undefined;
 }
 
-/** A standing cluster has no intake. This name never resolves, which stops a program that ignores `SILENT`. */
+/** A standing cluster has no receiver. This name never resolves, which stops a program that ignores `SILENT`. */
 const NOWHERE = 'http://nowhere.invalid';
 const SILENT = { OTEL_METRICS_EXPORTER: 'none', OTEL_TRACES_EXPORTER: 'none', OTEL_LOGS_EXPORTER: 'none' };
 /** Matches the value of a flag or of an assignment in a command line whose words are joined by NUL. */
@@ -34,7 +34,7 @@ const SETTING = /(?<=(?:^|[\s\0])([\w.-]*(?:otel|otlp|remote.?write)[\w.-]*)[=\s
 export function leadCommand(command: NodeCommand, sender: Sender, options: ExporterOptions): NodeCommand {
   const { otlpEndpoint, plan, home } = options;
   if (!options.leadsExporters) return command;
-  const intake = otlpEndpoint ?? NOWHERE;
+  const receiverUrl = otlpEndpoint ?? NOWHERE;
   const stays = (address: HostPort) => isOfCluster(address, plan);
   const ofFiles = fromFiles(command, home);
   const environment = { ...ofFiles, ...process.env, ...command.environment };
@@ -43,12 +43,12 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
     command.arguments,
     { environment, read },
     {
-      intake,
+      receiverUrl,
       destinationOf: (address) => (stays(address) ? 'member' : 'outside'),
       isScraped: (port) => stays({ host: 'localhost', port }),
     },
   );
-  const led = collector ?? leadProgram(command, environment, { intake, stays });
+  const led = collector ?? leadProgram(command, environment, { receiverUrl, stays });
   options.onLed?.(sender.name, { ...led, environment: collector === undefined ? environment : undefined });
   // A program that loads a file would set such a variable again, unless it is empty.
   const unset = (led.unset ?? []).map((name) => [name, name in ofFiles ? '' : undefined]);

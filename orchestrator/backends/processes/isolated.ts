@@ -47,7 +47,7 @@ function has({ faults }: Subject['scenario'], wanted: FaultKind): boolean {
 /** Returns a driver that starts the nodes of `driver` in namespaces. */
 export function inNamespaces(driver: ClusterDriver): ClusterDriver {
   let network: NodeNetwork | undefined;
-  let intake: Entrance | undefined;
+  let receiver: Entrance | undefined;
   let links: NamespaceNetwork | undefined;
   const relays = new NamespaceRelays();
   const start = async (options: ClusterOptions, run: RunContext): Promise<Cluster> => {
@@ -66,7 +66,7 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     const callFaults = has(scenario, 'http') ? await relays.start(filter!, network, members, scenario) : undefined;
     if (options.otlpEndpoint !== undefined) {
       const port = Number(new URL(options.otlpEndpoint).port);
-      intake = await openEntrance(GATEWAY, 0, (socket) => relayTo(port, socket));
+      receiver = await openEntrance(GATEWAY, 0, (socket) => relayTo(port, socket));
     }
     const addresses = [...new Set([network.host(0), network.host(members.length - 1)])].join(' to ');
     run.options.emit({ type: 'backend', label: 'network', text: `a namespace for each node: ${addresses}` });
@@ -76,7 +76,7 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
       );
     const watch = new LoopbackWatch(network, members, options.registry, warn);
     const ports = members.map((member) => member.ports);
-    const otlpEndpoint = intake && `http://${GATEWAY}:${intake.port}`;
+    const otlpEndpoint = receiver && `http://${GATEWAY}:${receiver.port}`;
     const cluster = await watch.during(driver.start({ ...options, network, ports, otlpEndpoint }, run));
     return Object.assign(cluster, {
       network: links,
@@ -85,7 +85,7 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     });
   };
   const close = async () => {
-    intake?.close();
+    receiver?.close();
     relays.close();
     await links?.close();
     await network?.close();

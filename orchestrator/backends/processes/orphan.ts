@@ -104,8 +104,8 @@ export class Orphan implements KilledRun {
   async cluster(options: ClusterOptions): Promise<ProcessCluster> {
     const { nodes, backing = [], links, faultToken, otlpEndpoint }: ClusterPlan = this.state.plan!;
     const ports = [...nodes, ...backing].map((place) => place.ports);
-    const intake = { otlpEndpoint: options.otlpEndpoint ?? otlpEndpoint, isUntraced: otlpEndpoint === undefined };
-    const cluster = ProcessCluster.of({ ...options, links, faultToken, ...intake }, ports);
+    const receiver = { otlpEndpoint: options.otlpEndpoint ?? otlpEndpoint, isUntraced: otlpEndpoint === undefined };
+    const cluster = ProcessCluster.of({ ...options, links, faultToken, ...receiver }, ports);
     const url = this.state.toxiproxyUrl;
     const toxiproxy =
       url === undefined ? undefined : { child: this.#process('toxiproxy')!, api: new ToxiproxyApi(url) };

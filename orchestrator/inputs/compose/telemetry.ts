@@ -13,7 +13,7 @@ import { PrometheusContainer } from './scrape_container.ts';
 import { dockerfileOf, type Endpoint, hostNamesOf, OBSERVER_LABEL, programsOf, whyLeftOut } from './services.ts';
 
 /** The name under which every container of a copy reaches the run. */
-export const INTAKE = { host: 'gameday-intake', port: 4318, url: 'http://gameday-intake:4318' } as const;
+export const RECEIVER = { host: 'gameday-intake', port: 4318, url: 'http://gameday-intake:4318' } as const;
 
 /** The part of a layout that says what a run starts. A project with Gameday's labels has no `replaced`. */
 interface StartedServices {
@@ -103,9 +103,9 @@ function isUsed(project: ComposeProject, store: string): boolean {
 
 /** Returns a service's settings without the addresses that are known to be those of exporters. */
 function ledSettings(project: ComposeProject, service: Service): Setting[] {
-  const { variables } = leadVariables(variablesOf(service), { intake: INTAKE.url });
+  const { variables } = leadVariables(variablesOf(service), { receiverUrl: RECEIVER.url });
   const settings = settingsOf(project, { ...service, environment: { ...service.environment, ...variables } });
-  return settings.map(({ where, text }) => ({ where, text: leadText(text, { intake: INTAKE.url }).text }));
+  return settings.map(({ where, text }) => ({ where, text: leadText(text, { receiverUrl: RECEIVER.url }).text }));
 }
 
 export function isAgent(service: Service): boolean {
@@ -117,7 +117,7 @@ function outsideOfAgent(project: ComposeProject, service: Service): string | und
   const hosts = new Hosts(project, Object.keys(project.services));
   const led = ledSettings(project, service);
   const isOutside = (address: HostPort) =>
-    address.host !== INTAKE.host && !isLoopbackName(address.host) && hosts.behind(address).length === 0;
+    address.host !== RECEIVER.host && !isLoopbackName(address.host) && hosts.behind(address).length === 0;
   const outside = led.flatMap(hostsIn).find(({ host, port = 0 }) => isOutside({ host, port }));
   const plugins = led.flatMap(
     ({ text }) => text.match(/(?<=(exporter\.|outputs\.|\b(type|name)[ \t:="]{1,12}))\w+/gi) ?? [],

@@ -2,7 +2,7 @@ import { expect, test } from '@jest/globals';
 import { type Destination, leadCollector } from './collector.ts';
 import { collectorSources, readCollector } from './collector_sources.ts';
 
-const intake = 'http://run:4318';
+const receiverUrl = 'http://run:4318';
 const DESTINATIONS: Readonly<Record<string, Destination>> = {
   prometheus: 'store',
   gateway: 'collector',
@@ -32,7 +32,7 @@ function led(pipelines: Readonly<Record<string, readonly string[]>>, more = {}, 
     service: { ...service, pipelines: Object.fromEntries(all) },
   });
   return leadCollector(readCollector(['file'], { environment: {}, read: () => text })!, {
-    intake,
+    receiverUrl,
     destinationOf: ({ host }) => DESTINATIONS[host] ?? 'outside',
     isScraped: (port) => port === 8889,
   });
@@ -66,9 +66,9 @@ test('a led exporter keeps the settings that make names and labels', () => {
     logs: ['otlp_http/vendor'],
   });
   expect(fields.exporters).toEqual({
-    prometheusremotewrite: { endpoint: `${intake}/api/v1/write`, namespace: 'shop' },
+    prometheusremotewrite: { endpoint: `${receiverUrl}/api/v1/write`, namespace: 'shop' },
     'otlp/vendor': { endpoint: 'run:4318', tls: { insecure: true } },
-    'otlp_http/vendor': { endpoint: intake, timeout: '3s' },
+    'otlp_http/vendor': { endpoint: receiverUrl, timeout: '3s' },
   });
   expect(notes).toContain('runs without datadog');
 });

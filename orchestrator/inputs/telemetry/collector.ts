@@ -18,8 +18,8 @@ import type { MetricsExporter } from './variables.ts';
 export type Destination = 'store' | 'collector' | 'traces' | 'member' | 'outside';
 
 export interface CollectorLeading {
-  /** The URL of the run's intake, as the collector reaches it. */
-  readonly intake: string;
+  /** The URL of the run's receiver, as the collector reaches it. */
+  readonly receiverUrl: string;
   readonly destinationOf: (address: HostPort) => Destination;
   /** Whether the run scrapes this port of the collector. */
   readonly isScraped: (port: number) => boolean;
@@ -79,8 +79,9 @@ export function leadCollector(configuration: CollectorConfiguration, leading: Co
   const left = used.filter(({ id }) => !chosen.has(id));
   const newExporters = [...chosen].flatMap((id) => {
     if (id === witnessOf(own))
-      return [[id, { ...ledSettings(id, {}, leading.intake), headers: { [ARRIVALS.header]: '1' } }]];
-    if (id === own || led.some((each) => each.id === id)) return [[id, ledSettings(id, defined[id], leading.intake)]];
+      return [[id, { ...ledSettings(id, {}, leading.receiverUrl), headers: { [ARRIVALS.header]: '1' } }]];
+    if (id === own || led.some((each) => each.id === id))
+      return [[id, ledSettings(id, defined[id], leading.receiverUrl)]];
     return id in defined ? [[id, defined[id]]] : [];
   });
   const { fields: prompt, shortened } = withShortWaits(fields, resolved, leaves);
@@ -206,10 +207,10 @@ function witnessOf(own: string): string {
   return `${own}-arrivals`;
 }
 
-function ledSettings(id: string, settings: unknown, intake: string): Fields {
+function ledSettings(id: string, settings: unknown, receiverUrl: string): Fields {
   const kept = Object.fromEntries(Object.entries(fieldsOf(settings)).filter(([key]) => !CONNECTION_KEY.test(key)));
-  if (GRPC.test(typeOf(id))) return { ...kept, endpoint: new URL(intake).host, tls: { insecure: true } };
-  return { ...kept, endpoint: HTTP.test(typeOf(id)) ? intake : `${intake}/api/v1/write` };
+  if (GRPC.test(typeOf(id))) return { ...kept, endpoint: new URL(receiverUrl).host, tls: { insecure: true } };
+  return { ...kept, endpoint: HTTP.test(typeOf(id)) ? receiverUrl : `${receiverUrl}/api/v1/write` };
 }
 
 function addressesIn(value: unknown, resolved: CollectorConfiguration['resolved'], key = ''): HostPort[] {

@@ -1,27 +1,28 @@
 import { expect, test } from '@jest/globals';
 import { exportsMetrics, intervalAtHomeMs, leadText, leadVariables, type Variables } from './variables.ts';
 
-const intake = 'http://127.0.0.1:9';
-const led = (environment: Variables) => leadVariables(environment, { intake, stays: ({ host }) => host === 'otel' });
+const receiverUrl = 'http://127.0.0.1:9';
+const led = (environment: Variables) =>
+  leadVariables(environment, { receiverUrl, stays: ({ host }) => host === 'otel' });
 
 test('an address is led to the run in the form that it has', () => {
   for (const [name, before, after] of [
-    ['OTEL_EXPORTER_OTLP_ENDPOINT', 'https://user:key@vendor.example/otlp', intake],
+    ['OTEL_EXPORTER_OTLP_ENDPOINT', 'https://user:key@vendor.example/otlp', receiverUrl],
     ['OTEL_EXPORTER_OTLP_ENDPOINT', 'vendor.example:4317', '127.0.0.1:9'],
-    ['OTEL_EXPORTER_OTLP_METRICS_ENDPOINT', 'https://vendor.example:4317', intake],
-    ['OTEL_EXPORTER_OTLP_METRICS_ENDPOINT', 'https://vendor.example/v2/datapoint', `${intake}/v1/metrics`],
-    ['MANAGEMENT_OTLP_TRACING_ENDPOINT', 'https://vendor.example/v1/traces', `${intake}/v1/traces`],
-    ['Otlp__Endpoint', 'https://vendor.example', intake],
-    ['METRICS_URL', 'https://vendor.example/api/prom/push', `${intake}/api/v1/write`],
+    ['OTEL_EXPORTER_OTLP_METRICS_ENDPOINT', 'https://vendor.example:4317', receiverUrl],
+    ['OTEL_EXPORTER_OTLP_METRICS_ENDPOINT', 'https://vendor.example/v2/datapoint', `${receiverUrl}/v1/metrics`],
+    ['MANAGEMENT_OTLP_TRACING_ENDPOINT', 'https://vendor.example/v1/traces', `${receiverUrl}/v1/traces`],
+    ['Otlp__Endpoint', 'https://vendor.example', receiverUrl],
+    ['METRICS_URL', 'https://vendor.example/api/prom/push', `${receiverUrl}/api/v1/write`],
     [
       'JAVA_OPTS',
       '-Xmx1g -Dotel.exporter.otlp.endpoint=https://x.example',
-      `-Xmx1g -Dotel.exporter.otlp.endpoint=${intake}`,
+      `-Xmx1g -Dotel.exporter.otlp.endpoint=${receiverUrl}`,
     ],
-    ['OTEL_EXPORTER_ZIPKIN_ENDPOINT', 'https://vendor.example/api/v2/spans', `${intake}/api/v2/spans`],
+    ['OTEL_EXPORTER_ZIPKIN_ENDPOINT', 'https://vendor.example/api/v2/spans', `${receiverUrl}/api/v2/spans`],
     ['SENTRY_DSN', 'https://key@vendor.example/7', 'http://key@127.0.0.1:9/7'],
     ['OTEL_EXPORTER_OTLP_ENDPOINT', 'http://otel:4318', undefined],
-    ['MIMIR_URL', 'https://vendor.example/api/v1/push', `${intake}/api/v1/write`],
+    ['MIMIR_URL', 'https://vendor.example/api/v1/push', `${receiverUrl}/api/v1/write`],
     ['NOTIFY_URL', 'https://notify.example/api/v1/push', undefined],
     ['USE_PUSHGATEWAY', 'false', undefined],
     ['OTLP_LISTEN_ADDR', '0.0.0.0:9000', undefined],
@@ -56,7 +57,7 @@ test("deltas for a vendor become sums, and those for the team's Prometheus stay"
 test('intervals only get shorter, and the timeout fits the interval', () => {
   expect(led({})).toEqual({
     variables: {
-      OTEL_EXPORTER_OTLP_ENDPOINT: intake,
+      OTEL_EXPORTER_OTLP_ENDPOINT: receiverUrl,
       OTEL_METRIC_EXPORT_INTERVAL: '1000',
       OTEL_METRIC_EXPORT_TIMEOUT: '1000',
       OTEL_BSP_SCHEDULE_DELAY: '1000',
@@ -88,8 +89,8 @@ test('in a file, only addresses of exporters change', () => {
     'to: c.example:4317',
     'url: "https://d.example/v1/logs"',
   ];
-  const after = [`OTEL_EXPORTER_OTLP_ENDPOINT=${intake}`, 'to: 127.0.0.1:9', `url: "${intake}/v1/logs"`];
-  expect(leadText([...kept, ...before].join('\n'), { intake, stays: ({ host }) => host === 'otel' })).toEqual({
+  const after = [`OTEL_EXPORTER_OTLP_ENDPOINT=${receiverUrl}`, 'to: 127.0.0.1:9', `url: "${receiverUrl}/v1/logs"`];
+  expect(leadText([...kept, ...before].join('\n'), { receiverUrl, stays: ({ host }) => host === 'otel' })).toEqual({
     text: [...kept, ...after].join('\n'),
     hosts: ['b.example', 'c.example', 'd.example'],
   });

@@ -7,11 +7,11 @@ import { type HostPort, hostPortOf } from '../../model/routes.ts';
 export type Variables = Readonly<Record<string, string | null | undefined>>;
 
 export interface Leading {
-  /** The URL of the run's intake, as the program reaches it. */
-  readonly intake: string;
+  /** The URL of the run's receiver, as the program reaches it. */
+  readonly receiverUrl: string;
   /**
    * Whether an exporter keeps its address, such as that of the team's collector. By default none does.
-   * @param isTaken whether the intake takes the exporter's protocol
+   * @param isTaken whether the receiver takes the exporter's protocol
    */
   readonly stays?: (address: HostPort, isTaken: boolean) => boolean;
 }
@@ -69,7 +69,7 @@ const BEFORE_ADDRESS = /(otlp\w*(exporter\b[^;)]*|\.with|:\s+)(endpoint|url)+|ot
 const ABOUT_EXPORTS = /otlp|(?<![a-z])otel|opentelemetry|remote.?write/i;
 /** Matches the names of addresses at which a program listens, and the values of switches. */
 const NO_DESTINATION = /(^|_)(LISTEN|BIND|EXPORTER_PROMETHEUS)_.*=|=(true|false|yes|no|on|off|none|\d+)$/i;
-/** Matches the addresses of exporters whose protocols the intake does not take. */
+/** Matches the addresses of exporters whose protocols the receiver does not take. */
 const OTHER_NAME =
   /(ZIPKIN|JAEGER)_(.*_)?(ENDPOINT|BASE_?URL|AGENT_HOST)$|(SENTRY|UPTRACE)_DSN$|^ELASTIC_APM_SERVER_URL$|^DD_(AGENT_HOST|TRACE_AGENT_URL)$|PUSH_?GATEWAY(_(BASE_?)?URL|_ADDRESS)?$/;
 /** Matches a URL, or a host with a port, within a text. */
@@ -88,7 +88,7 @@ const FRAMEWORKS = [
 ] as const;
 
 /** Returns what to change in an environment, so that its exporters send to the run, and soon. */
-export function leadVariables(environment: Variables, { intake, stays = () => false }: Leading): LedVariables {
+export function leadVariables(environment: Variables, { receiverUrl, stays = () => false }: Leading): LedVariables {
   const settings = settingsIn(environment);
   const exporters = exportersAmong(settings);
   const led = exporters.filter(({ address, isTaken }) => !stays(address, isTaken));
@@ -96,7 +96,7 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
   const isAllLed = taken.length > 0 && exporters.every((each) => !each.isTaken || led.includes(each));
   const newValue = ({ name, key, value }: Setting): string | undefined => {
     const exporter = led.find((each) => each.name === name && each.value === value);
-    if (exporter !== undefined) return ledAddress(exporter, intake);
+    if (exporter !== undefined) return ledAddress(exporter, receiverUrl);
     if (INTERVAL.test(key)) return Number(value) <= EXPORT_INTERVAL_MS ? undefined : String(EXPORT_INTERVAL_MS);
     if (!isAllLed) return undefined;
     // Some vendors ask for deltas. Those for the team's Prometheus stay, so that the run stores or drops them as that does.
@@ -108,8 +108,8 @@ export function leadVariables(environment: Variables, { intake, stays = () => fa
   const variables = {
     ...changed(environment, newValue),
     ...intervals(environment),
-    ...(!environment[ENDPOINT] && !stays(DEFAULT_ENDPOINT, true) && { [ENDPOINT]: intake }),
-    ...(taken.length > 0 && pastProxy(environment, intake)),
+    ...(!environment[ENDPOINT] && !stays(DEFAULT_ENDPOINT, true) && { [ENDPOINT]: receiverUrl }),
+    ...(taken.length > 0 && pastProxy(environment, receiverUrl)),
     // Without a scheme, gRPC would use TLS.
     ...(isAllLed && taken.some(({ value }) => !value.includes('://')) && { OTEL_EXPORTER_OTLP_INSECURE: 'true' }),
   };
@@ -148,10 +148,10 @@ function writtenAddresses(text: string): WrittenAddress[] {
 }
 
 /** Returns the text with the run in place of these addresses, and the hosts that it no longer names. */
-export function leadText(text: string, { intake, stays = () => false }: Leading) {
+export function leadText(text: string, { receiverUrl, stays = () => false }: Leading) {
   const led = writtenAddresses(text).filter(({ address }) => !stays(address, true));
   const leadOne = (rest: string, each: WrittenAddress) => {
-    const address = ledAddress({ ...each, isTaken: !each.value.includes('/loki/') }, intake);
+    const address = ledAddress({ ...each, isTaken: !each.value.includes('/loki/') }, receiverUrl);
     return rest.slice(0, each.place) + address + rest.slice(each.place + each.value.length);
   };
   return { text: led.reduceRight(leadOne, text), hosts: [...new Set(led.map(({ address }) => address.host))] };
@@ -261,9 +261,9 @@ function intervals(environment: Variables): Record<string, string> {
   return changes;
 }
 
-function pastProxy(environment: Variables, intake: string): Record<string, string> {
+function pastProxy(environment: Variables, receiverUrl: string): Record<string, string> {
   const names = ['NO_PROXY', 'no_proxy'].filter((name) => environment[name] && environment[name] !== '*');
-  return Object.fromEntries(names.map((name) => [name, `${environment[name]},${new URL(intake).hostname}`]));
+  return Object.fromEntries(names.map((name) => [name, `${environment[name]},${new URL(receiverUrl).hostname}`]));
 }
 
 function signalOf({ key, value }: Setting): string | undefined {
@@ -276,9 +276,9 @@ function isRemoteWrite({ key, value }: Setting): boolean {
 }
 
 /** The new address has the form of the old one: gRPC takes no path, and some programs no scheme. */
-function ledAddress(exporter: Setting & { readonly isTaken: boolean }, intake: string): string {
+function ledAddress(exporter: Setting & { readonly isTaken: boolean }, receiverUrl: string): string {
   const { key, value, isTaken } = exporter;
-  const { host, hostname } = new URL(intake);
+  const { host, hostname } = new URL(receiverUrl);
   if (key.endsWith('_HOST')) return hostname;
   const [, scheme, user = '', path = ''] = /^(\w+:\/{2,3})?([^/]*@)?[^/]*(.*)$/s.exec(value.trim())!;
   const origin = (credentials = '') => `${scheme === undefined ? '' : 'http://'}${credentials}${host}`;

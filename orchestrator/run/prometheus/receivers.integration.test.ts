@@ -1,6 +1,6 @@
 // @needs prometheus
 
-/** Pushes as they go through the intake into a real Prometheus with the team's settings. */
+/** Pushes as they go through the receiver into a real Prometheus with the team's settings. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

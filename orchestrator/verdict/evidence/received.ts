@@ -24,10 +24,10 @@ function requestsByService({ routes }: RunRecord, { requests }: Traffic) {
 
 /** Returns the tested services that the script did not call, and that took in no more under load than after it. */
 export function idleServices(record: RunRecord, traffic: Traffic): string[] {
-  const { tested = [], intakes = [] } = record.routes ?? {};
+  const { tested = [], intakes: received = [] } = record.routes ?? {};
   const called = requestsByService(record, traffic).map(({ service }) => service);
   return tested.filter((name) => {
-    const own = intakes.filter(({ service }) => service === name);
+    const own = received.filter(({ service }) => service === name);
     return !called.includes(name) && own.length > 0 && !own.some(hasGrown);
   });
 }
@@ -35,7 +35,7 @@ export function idleServices(record: RunRecord, traffic: Traffic): string[] {
 export function receivedFindings(record: RunRecord, traffic: Traffic): RawFinding[] {
   const { routes, faults } = record;
   if (routes === undefined) return [];
-  const { tested, intakes } = routes;
+  const { tested, intakes: received } = routes;
   const rows = requestsByService(record, traffic);
   const idle = idleServices(record, traffic);
   const ofIdle = idle.length === 0 ? [] : [shown(`there is no sign of load on ${listText(idle)}`)];
@@ -47,13 +47,13 @@ export function receivedFindings(record: RunRecord, traffic: Traffic): RawFindin
   const hidden = uncalled.filter((name) =>
     before.some((proxy) => takes([proxy], DIRECT_MIN) && routes.behind?.[proxy]?.includes(name)),
   );
-  const isDirect = takes(tested, DIRECT_MIN) || (intakes === undefined && !takes(before, 1));
+  const isDirect = takes(tested, DIRECT_MIN) || (received === undefined && !takes(before, 1));
   if (isDirect && hidden.length === 0) return ofIdle;
   const awaited = hidden.length > 0 && uncalled.length < tested.length ? hidden : tested;
   const proxies = listText(before);
-  const signs = awaited.flatMap((name) => intakes?.find((each) => each.service === name && hasGrown(each)) ?? []);
+  const signs = awaited.flatMap((name) => received?.find((each) => each.service === name && hasGrown(each)) ?? []);
   if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(rateText))}`), ...ofIdle];
-  const measured = awaited.flatMap((name) => intakes?.findLast(({ service }) => service === name) ?? []);
+  const measured = awaited.flatMap((name) => received?.findLast(({ service }) => service === name) ?? []);
   if (measured.length === 0)
     return [
       missing(

@@ -25,7 +25,7 @@ export const PARTS = [
 ];
 const REQUESTS = 1;
 const STORING = 2;
-const INTAKE = 3;
+const TAKING_VERTICES = 3;
 const POLLS = 4;
 const AGREEMENT = 5;
 const APPLYING = 6;
@@ -49,7 +49,7 @@ export const COSTS = {
   statement: 36.5,
   /** The core: one input, each transaction of a vertex, and each transaction and report of a checkpoint. */
   step: 12.9,
-  intake: 3.49,
+  vertexTransaction: 3.49,
   final: 5.13,
   report: 23.5,
   /** A seal, and the other work of `relay/` on each envelope that it takes. Both are from a CPU profile of six real processes. */
@@ -167,8 +167,8 @@ export class Costs {
   }
 
   takeVertex(index: number, transactions: number): void {
-    const { step, intake, cleanUp, burst } = this.#us;
-    this.#resources.work(index, INTAKE, step + transactions * intake);
+    const { step, vertexTransaction, cleanUp, burst } = this.#us;
+    this.#resources.work(index, TAKING_VERTICES, step + transactions * vertexTransaction);
     this.#resources.background(index, transactions * cleanUp, burst);
   }
 

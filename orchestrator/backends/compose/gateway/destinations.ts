@@ -1,4 +1,4 @@
-/** Decides where a call of the copy goes: back into the copy, to the run's intake, to a stand-in, to an allowed host, or nowhere. */
+/** Decides where a call of the copy goes: back into the copy, to the run's receiver, to a stand-in, to an allowed host, or nowhere. */
 
 import { getServers, lookup, Resolver } from 'node:dns/promises';
 import { isIP } from 'node:net';
@@ -9,7 +9,7 @@ import type { RunContext } from '../../../context/run_context.ts';
 import { Hosts, type ReplicaPort } from '../../../inputs/compose/hosts.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import { isOtherProtocol } from '../../../inputs/compose/roles.ts';
-import { INTAKE, receiversOf } from '../../../inputs/compose/telemetry.ts';
+import { RECEIVER, receiversOf } from '../../../inputs/compose/telemetry.ts';
 import { OTLP_PORTS } from '../../../inputs/telemetry/variables.ts';
 import { covers, type Place, placesOf, placeText } from '../../../model/allow.ts';
 import { isLoopbackName } from '../../../model/routes.ts';
@@ -36,8 +36,8 @@ export interface Surroundings {
   /** The address under which the gateway reaches the Docker host. */
   readonly dockerHost: string;
   readonly run: RunContext;
-  /** The URL of the run's intake. */
-  readonly intake: string | undefined;
+  /** The URL of the run's receiver. */
+  readonly receiverUrl: string | undefined;
   readonly standIns: StandIns;
 }
 
@@ -58,7 +58,7 @@ export class Destinations {
     const sender = this.#hosts.all.find((each) => from.startsWith(`${copy}-${serviceOfReplica(each)}-1.`));
     const by = sender?.service ?? 'a container';
     if (port === DNS_PORT) return (stream) => this.#serveNames(by, protocol, stream);
-    if (called === INTAKE.host) return protocol === 'tcp' ? this.#toIntake : undefined;
+    if (called === RECEIVER.host) return protocol === 'tcp' ? this.#toReceiver : undefined;
     const host = names.nameOf(called);
     const real = addressOf(host, layout.project.services[by]?.extra_hosts);
     const isHere = (address: string) => address === dockerHost || isMachine(address);
@@ -84,7 +84,7 @@ export class Destinations {
         if (first[0] === TLS_HANDSHAKE) return stream.destroy(block());
         this.#say('backend', `${by} sends its telemetry to the run instead of ${host}:${port}`);
         stream.pause().unshift(first);
-        return this.#toIntake(stream);
+        return this.#toReceiver(stream);
       });
   }
 
@@ -99,16 +99,16 @@ export class Destinations {
     return covers(hasStandIn ? this.#allowed.filter(({ host }) => host === place.host) : this.#allowed, place);
   }
 
-  readonly #toIntake = (stream: Duplex): void => {
-    const { intake } = this.#around;
-    if (intake === undefined) stream.destroy();
-    else relayTo(Number(new URL(intake).port), stream);
+  readonly #toReceiver = (stream: Duplex): void => {
+    const { receiverUrl } = this.#around;
+    if (receiverUrl === undefined) stream.destroy();
+    else relayTo(Number(new URL(receiverUrl).port), stream);
   };
 
   #toPublished(by: string, wanted: Place, place: ReplicaPort): Decision {
     const { layout } = this.#around;
     const call = `${by} connects to ${placeText(wanted)}, which ${place.service} publishes`;
-    if (receiversOf(layout).includes(place.service)) return this.#toIntake;
+    if (receiversOf(layout).includes(place.service)) return this.#toReceiver;
     if (!layout.started.includes(place.service))
       return this.#say('warning', `${call}. The run does not start ${place.service}, so the connection is reset.`);
     this.#say(

@@ -8,7 +8,7 @@ import type { RunContext } from '../../../context/run_context.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import type { Network } from '../../../inputs/compose/project.ts';
 import { hostNamesOf } from '../../../inputs/compose/services.ts';
-import { INTAKE, receiversOf } from '../../../inputs/compose/telemetry.ts';
+import { RECEIVER, receiversOf } from '../../../inputs/compose/telemetry.ts';
 import { GamedayError, hasCode } from '../../../model/error.ts';
 import { docker } from '../../../programs/docker.ts';
 import { type CopyPlace, gatewayName, helperImage, helperLabel, labelsOf } from '../copy_place.ts';
@@ -104,14 +104,14 @@ export class Gateway {
   }
 
   /** From now on, the run's manifest says what is allowed, and its record gets what is blocked. */
-  serve(run: RunContext, intake: string | undefined, standIns: StandIns): void {
+  serve(run: RunContext, receiverUrl: string | undefined, standIns: StandIns): void {
     const around = {
       copy: this.#place.name,
       layout: this.#layout,
       names: this.names,
       dockerHost: this.#dockerHost.host,
     };
-    this.#served = { run, destinations: new Destinations({ ...around, run, intake, standIns }) };
+    this.#served = { run, destinations: new Destinations({ ...around, run, receiverUrl, standIns }) };
   }
 
   endRun(): void {
@@ -137,12 +137,12 @@ export class Gateway {
     }
   }
 
-  /** It has the names of the stores that the run does not start, so an address in a service's code leads to the intake, too. */
+  /** It has the names of the stores that the run does not start, so an address in a service's code leads to the receiver, too. */
   #aliases(): string[] {
     const { project, started } = this.#layout;
     const taken = started.flatMap((name) => hostNamesOf(project, name));
     const names = receiversOf(this.#layout).flatMap((name) => hostNamesOf(project, name));
-    return [...new Set([INTAKE.host, ...names])].filter((name) => !taken.includes(name));
+    return [...new Set([RECEIVER.host, ...names])].filter((name) => !taken.includes(name));
   }
 }
 

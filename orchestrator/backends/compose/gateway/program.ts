@@ -22,7 +22,7 @@ export interface Call {
   readonly protocol: 'tcp' | 'udp';
   /** The container's name in Docker's DNS. Absent if it has already ended. */
   readonly from?: string;
-  /** An IP address, or the name of the intake or of the Docker host. */
+  /** An IP address, or the name of the receiver or of the Docker host. */
   readonly host: string;
   readonly port: number;
 }

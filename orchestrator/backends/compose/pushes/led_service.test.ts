@@ -4,7 +4,7 @@ import { type Layout, layoutOf } from '../../../inputs/compose/layout.ts';
 import { containersOf } from '../../../inputs/compose/members.ts';
 import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { pushesMetrics } from '../../../inputs/compose/pushing.ts';
-import { INTAKE, mayPush, receiversOf } from '../../../inputs/compose/telemetry.ts';
+import { mayPush, RECEIVER, receiversOf } from '../../../inputs/compose/telemetry.ts';
 import { changesOf, leadService } from './led_service.ts';
 import { lostAtHome } from './lost_at_home.ts';
 import { waysOf } from './ways.ts';
@@ -39,7 +39,7 @@ test('a collector is known by its configuration, and gets another in place of it
     volumes: [{ source: '/copy/1/otel.yaml', target: '/otel.yaml' }],
     configs: [],
   });
-  expect(written[0]).toContain(INTAKE.url);
+  expect(written[0]).toContain(RECEIVER.url);
   expect(JSON.stringify([changes, written])).not.toContain('vendor.example');
   expect(dependenciesOf(layout).names).toEqual([]);
   expect(pushesMetrics(layout.project, 'api')).toBe(true);
@@ -48,9 +48,9 @@ test('a collector is known by its configuration, and gets another in place of it
 test.each([
   ['http://relay:4318', undefined],
   ['http://localhost:4318', undefined],
-  ['http://tempo:4318', INTAKE.url],
-  ['http://unknown:4318', INTAKE.url],
-  ['https://vendor.example', INTAKE.url],
+  ['http://tempo:4318', RECEIVER.url],
+  ['http://unknown:4318', RECEIVER.url],
+  ['https://vendor.example', RECEIVER.url],
 ])('the endpoint %s of an image becomes %s', (endpoint, after) => {
   const layout = layoutWith({ relay, unknown: { image: 'acme/gateway' }, tempo: { image: 'grafana/tempo' } });
   const { variables } = leadService(layout, 'api', { OTEL_EXPORTER_OTLP_ENDPOINT: endpoint });
@@ -65,8 +65,8 @@ test("an agent's addresses are led in its files and its command, or it is not st
   };
   const content = 'url = "https://b.example/api/prom/push"';
   const { files, words, notes } = leadService(layoutWith({ agent }, content), 'agent');
-  expect(files).toEqual({ '/otel': `url = "${INTAKE.url}/api/v1/write"` });
-  expect(words(agent.command)).toEqual([`-url=${INTAKE.url}/api/v1/write`]);
+  expect(files).toEqual({ '/otel': `url = "${RECEIVER.url}/api/v1/write"` });
+  expect(words(agent.command)).toEqual([`-url=${RECEIVER.url}/api/v1/write`]);
   expect(notes).toEqual(['sends its telemetry to the run instead of b.example (otel) and a.example (its command)']);
   expect(layoutWith({ agent }, content).started).toContain('agent');
   for (const unknown of ['endpoint = "c.example:443"', 'otelcol.exporter.datadog "all" {}'])

@@ -10,7 +10,7 @@ import { Hosts } from '../../../inputs/compose/hosts.ts';
 import type { Layout } from '../../../inputs/compose/layout.ts';
 import { configurationFiles } from '../../../inputs/compose/named_hosts.ts';
 import type { Service } from '../../../inputs/compose/project.ts';
-import { destinationOf, INTAKE, isAgent, storeOf } from '../../../inputs/compose/telemetry.ts';
+import { destinationOf, isAgent, RECEIVER, storeOf } from '../../../inputs/compose/telemetry.ts';
 import { alloyWithShortWaits } from '../../../inputs/telemetry/alloy.ts';
 import { leadCollector } from '../../../inputs/telemetry/collector.ts';
 import { providerOf } from '../../../inputs/telemetry/collector_sources.ts';
@@ -40,7 +40,7 @@ export function leadService(layout: Layout, name: string, ofImage: Variables = {
     const destination = destinationOf(layout, name, address);
     return destination === 'traces' ? !isTaken : destination === 'collector' || destination === 'member';
   };
-  const leading = { intake: INTAKE.url, stays };
+  const leading = { receiverUrl: RECEIVER.url, stays };
   const { variables, unset = [], notes, warnings } = leadVariables({ ...ofImage, ...variablesOf(service) }, leading);
   const mounted = configurationFiles(project, service).map((file) => ({ ...file, ...leadText(file.text, leading) }));
   const prompt = (isAgent(service) ? mounted : []).flatMap((file) => {
@@ -71,7 +71,7 @@ export function collectorInRun(collector: Collector, name: string, layout: Layou
   const { project, scrapes, started } = layout;
   const hosts = new Hosts(project, started);
   return leadCollector(collector, {
-    intake: INTAKE.url,
+    receiverUrl: RECEIVER.url,
     destinationOf: (address) => destinationOf(layout, name, address),
     isScraped: (port) => scrapes.some((each) => each.service === name && each.port === port),
     takesOnlyTraces: (address) =>

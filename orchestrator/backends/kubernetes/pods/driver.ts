@@ -10,7 +10,7 @@ import type { Cluster, ClusterOptions } from '../../../members/types.ts';
 import { fileNameOf, urlOfPlace } from '../../../model/groups.ts';
 import { type Entrance, openEntrance, relayTo } from '../../../programs/relay.ts';
 import type { ClusterDriver } from '../../../run/index.ts';
-import { INTAKE_PORT } from '../exporters.ts';
+import { RECEIVER_PORT } from '../exporters.ts';
 import type { WithChart } from '../manifest.ts';
 import type { Order } from '../order.ts';
 import { slotsOf } from '../slots.ts';
@@ -42,7 +42,7 @@ export function podDriver(namespace: Namespace, order: Order): ClusterDriver {
     async start(options, run) {
       if (options.leadsExporters) {
         const port = Number(new URL(options.otlpEndpoint!).port);
-        entrance = await openEntrance('', INTAKE_PORT, (socket) => relayTo(port, socket));
+        entrance = await openEntrance('', RECEIVER_PORT, (socket) => relayTo(port, socket));
       }
       for (const ms of order.intervalsMs ?? []) options.onShortened?.(ms);
       return connect(namespace, order, options, run);

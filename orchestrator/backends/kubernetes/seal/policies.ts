@@ -4,7 +4,7 @@ import { isIP, isIPv6 } from 'node:net';
 import type { NetworkPolicyEgressRule, NetworkPolicySpec } from 'kubernetes-types/networking/v1.d.ts';
 import { type Place, placesOf } from '../../../model/allow.ts';
 import type { KubernetesObject } from '../../../model/kubernetes.ts';
-import { INTAKE_PORT } from '../exporters.ts';
+import { RECEIVER_PORT } from '../exporters.ts';
 import { ROLE_LABEL, RUNNER } from '../types.ts';
 import type { SealPlan } from './names.ts';
 
@@ -31,7 +31,7 @@ export function policiesOf({ allow, operated }: SealPlan, apiServers: readonly P
       ingress,
       egress: [
         { to: [{ podSelector: COPY }] },
-        { to: [{ podSelector: runner }], ports: [DNS_PORT, INTAKE_PORT].flatMap(portsOf) },
+        { to: [{ podSelector: runner }], ports: [DNS_PORT, RECEIVER_PORT].flatMap(portsOf) },
         ...addresses.map(ruleFor),
       ],
     },

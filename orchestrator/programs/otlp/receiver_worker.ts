@@ -1,4 +1,4 @@
-/** The thread of the intake. Its first message is the port, and all others are reports. */
+/** The thread of the receiver. Its first message is the port, and all others are reports. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { startReceiver } from './receiver.ts';
 

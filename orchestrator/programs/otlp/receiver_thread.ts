@@ -3,17 +3,20 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { MODULE_ENDING } from '../../../basics/installation.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import type { Order } from './intake_thread.ts';
 import type { Receiver, ReceiverOptions, Report } from './receiver.ts';
+import type { Order } from './receiver_worker.ts';
 
-const THREAD = new URL(`./intake_thread${MODULE_ENDING}`, import.meta.url);
+const THREAD = new URL(`./receiver_worker${MODULE_ENDING}`, import.meta.url);
 
-export interface Intake extends Pick<Receiver, 'forwardTo'> {
+export interface ReceiverThread extends Pick<Receiver, 'forwardTo'> {
   readonly url: string;
   stop(): Promise<void>;
 }
 
-export async function startIntake(options: ReceiverOptions, report: (report: Report) => void): Promise<Intake> {
+export async function startReceiverThread(
+  options: ReceiverOptions,
+  report: (report: Report) => void,
+): Promise<ReceiverThread> {
   const thread = new Worker(THREAD, { workerData: options });
   const [port] = await once(thread, 'message');
   const ended = new Promise((resolve) => thread.once('exit', resolve));
