@@ -1,6 +1,6 @@
 /**
  * Merges a script's options on hosts with those by which a run keeps it to the system under test. k6 looks an address up only once,
- * so an entry of the script's own `hosts` could lead anywhere. This runs inside k6, since a script may compute its options.
+ * so an entry of the script's own `hosts` could point anywhere. This runs inside k6, since a script may compute its options.
  */
 
 type Hosts = Readonly<Record<string, string>>;
@@ -47,7 +47,7 @@ function routesOf({ hosts }: Fence): Hosts {
   return Object.fromEntries(Object.entries(hosts).filter(([key]) => key.includes(':')));
 }
 
-/** Each entry goes where the run leads its target. It stays as it is only if its name or its target is allowed. */
+/** Each entry goes where the run redirects its target. It stays as it is only if its name or its target is allowed. */
 function ownHosts(own: Hosts, fence: Fence): Hosts {
   const routes = routesOf(fence);
   const knownPorts = new Set([
@@ -72,9 +72,9 @@ function ownHosts(own: Hosts, fence: Fence): Hosts {
     for (const port of from.port === undefined ? knownPorts : [from.port]) {
       const asWritten = to.port === undefined ? `${to.host.includes(':') ? `[${to.host}]` : to.host}:${port}` : target;
       const stays = isWhollyOpen || fence.openPorts.includes(`${from.host}:${port}`);
-      const led = route(to.port ?? port, stays) ?? (stays ? asWritten : fence.sink);
-      if (from.port === undefined) merged[`${from.host}:${port}`] ??= led;
-      else merged[`${from.host}:${port}`] = led;
+      const redirected = route(to.port ?? port, stays) ?? (stays ? asWritten : fence.sink);
+      if (from.port === undefined) merged[`${from.host}:${port}`] ??= redirected;
+      else merged[`${from.host}:${port}`] = redirected;
     }
   }
   return merged;

@@ -56,7 +56,7 @@ restoreReadme();
 rmSync(target, { recursive: true, force: true });
 compile();
 for (const path of COPIED) cpSync(join(root, path), join(target, path), { recursive: true, filter: isWanted });
-for (const path of DESCRIBED) cpSync(join(root, path), join(target, path), { recursive: true, filter: leadsToPage });
+for (const path of DESCRIBED) cpSync(join(root, path), join(target, path), { recursive: true, filter: isOnPathToPage });
 (await import('../../dist/dev/packaging/manual.js')).adaptManual(target);
 rmSync(join(target, 'dev'), { recursive: true });
 // To install from git, npm packs a temporary clone without `prepack`, and sets this variable.
@@ -80,6 +80,6 @@ function isWanted(source) {
   return !path.endsWith('.ts') || KEPT_TYPESCRIPT.some((folder) => path.startsWith(`${folder}/`));
 }
 
-function leadsToPage(source) {
+function isOnPathToPage(source) {
   return isWanted(source) && (source.endsWith('.md') || statSync(source).isDirectory());
 }

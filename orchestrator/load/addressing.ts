@@ -65,7 +65,7 @@ export function addressing(
     environment: {
       ...values[0],
       ...fence?.environment,
-      ...(front !== undefined && leadsIntoCopy(script, environment, front) && { GAMEDAY_COPY: 'true' }),
+      ...(front !== undefined && reachesCopy(script, environment, front) && { GAMEDAY_COPY: 'true' }),
       ...(isSpread && { GAMEDAY_ADDRESSES: JSON.stringify(values) }),
       ...(direct.length > 0 && { GAMEDAY_DIRECT_HOSTS: direct.join(',') }),
     },
@@ -75,7 +75,7 @@ export function addressing(
 }
 
 /** The manifest may give the script the address of another system, such as staging. */
-function leadsIntoCopy(script: string, environment: NodeJS.ProcessEnv, { values, hosts }: Front): boolean {
+function reachesCopy(script: string, environment: NodeJS.ProcessEnv, { values, hosts }: Front): boolean {
   return addressVariables(script).every(({ name }) => {
     if (name in values[0]!) return true;
     const url = URL.parse(environment[name] ?? '');

@@ -1,7 +1,7 @@
 /** The options with which a backend starts a cluster. */
 
 import type { ClusterPlan, LinkPlan, SystemManifest } from '../../api/system.ts';
-import type { LedVariables, Variables } from '../inputs/telemetry/variables.ts';
+import type { RedirectedVariables, Variables } from '../inputs/telemetry/variables.ts';
 import type { Exiting } from '../model/exits.ts';
 import type { ClusterSize } from '../model/groups.ts';
 import type { DialledLink } from '../model/links.ts';
@@ -37,11 +37,11 @@ export interface ClusterOptions
   /** Set if no traces are wanted. The manifest's functions then do not get `otlpEndpoint`. */
   readonly isUntraced?: boolean;
   /** Set if the members' exporters must not reach their usual addresses. */
-  readonly leadsExporters?: boolean;
+  readonly redirectsExporters?: boolean;
   /** Called with what was changed for a program. Each sentence is shown once. */
-  readonly onLed?: (
+  readonly onRedirected?: (
     name: string,
-    led: Omit<LedVariables, 'variables'> & { readonly environment?: Variables | undefined },
+    redirected: Omit<RedirectedVariables, 'variables'> & { readonly environment?: Variables | undefined },
   ) => void;
   /** Called for each program that may export metrics, with the interval that it has at home. */
   readonly onShortened?: (intervalAtHomeMs: number) => void;

@@ -264,7 +264,7 @@ export interface RunRecord {
   readonly load: LoadRecord | null;
   /** Present when an existing system was judged; then `startedAt` is the beginning of the window. */
   readonly observed?: ExistingRecord;
-  /** Present when the script's addresses led into a copy of a Compose project. Absent in older records. */
+  /** Present when the script's addresses were redirected to a copy of a Compose project. Absent in older records. */
   readonly routes?: RoutesRecord;
   /** The manifest's `allow`. */
   readonly allow?: readonly string[] | undefined;

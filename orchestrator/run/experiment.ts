@@ -37,7 +37,7 @@ import { assertInForeground, readyTimeoutMs } from '../members/readiness.ts';
 import type { Cluster, ClusterNode, ClusterOptions } from '../members/types.ts';
 import { givenNodes } from '../model/containers.ts';
 import { wasLoadStopped, wasStoppedUnrecovered } from '../model/early_end.ts';
-import { leadsExporters } from '../model/exporters.ts';
+import { redirectsExporters } from '../model/exporters.ts';
 import { sizeOfScenario } from '../model/groups.ts';
 import { memberLabels } from '../model/members.ts';
 import { changesMembers, unfinishedChanges } from '../model/membership.ts';
@@ -387,7 +387,7 @@ export class Experiment {
       logDirectory: join(path, RUN_FILES.logs),
       readyTimeoutMs: readyTimeoutMs(manifest),
       signal,
-      leadsExporters: leadsExporters(manifest),
+      redirectsExporters: redirectsExporters(manifest),
       ...this.#watcher.receiver?.clusterOptions(),
       ...this.#faults.clusterOptions(),
       onUnexpectedExit: (node, status, details) => this.#exits.note(node, status, details),

@@ -43,7 +43,7 @@ export async function runExperiment<Result>(
 ): Promise<Result> {
   let sink: Receiver | undefined;
   const start = async (options: ClusterOptions) => {
-    if (options.leadsExporters && procedure.receiver === undefined) sink = await startSink();
+    if (options.redirectsExporters && procedure.receiver === undefined) sink = await startSink();
     const receiver = sink && { otlpEndpoint: `http://127.0.0.1:${sink.port}`, isUntraced: true };
     return driver.start({ ...options, ...receiver, ...procedure.clusterOptions }, run);
   };

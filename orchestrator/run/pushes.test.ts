@@ -58,7 +58,7 @@ test('the end waits for a late last push, but not for a sender that is done, dea
 test("a process's exporter names the store, unless two stores differ", () => {
   const { pushes, record } = pushesOf();
   const start = (url: string) =>
-    pushes.clusterOptions().onLed!('api', {
+    pushes.clusterOptions().onRedirected!('api', {
       notes: [],
       warnings: [],
       environment: { OTEL_EXPORTER_OTLP_ENDPOINT: url },

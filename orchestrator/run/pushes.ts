@@ -13,7 +13,7 @@ import {
 } from '../inputs/telemetry/variables.ts';
 import type { ClusterOptions } from '../members/types.ts';
 import { GamedayError } from '../model/error.ts';
-import { leadsExporters } from '../model/exporters.ts';
+import { redirectsExporters } from '../model/exporters.ts';
 import { NO_QUERIES } from '../model/pushes.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { RESULTS_SEEN_MS } from '../model/scrape_times.ts';
@@ -70,11 +70,11 @@ export class Pushes {
     this.#isStoreDescribed = this.#isStoreOverridden || manifest.files.prometheus !== undefined;
     this.#intervalAtHomeMs = context.journal.record.pushed?.intervalAtHomeMs;
     // With these variables, nodes that keep their exporters send their spans to the user's collector.
-    this.#isTraced = Boolean(context.options.traceShare) && (this.#isLed || !(all || traces));
+    this.#isTraced = Boolean(context.options.traceShare) && (this.#isRedirected || !(all || traces));
   }
 
-  get #isLed(): boolean {
-    return leadsExporters(this.#context.options.loaded.manifest);
+  get #isRedirected(): boolean {
+    return redirectsExporters(this.#context.options.loaded.manifest);
   }
 
   get #shortenedFromMs(): number | undefined {
@@ -87,7 +87,7 @@ export class Pushes {
 
   /** @param usualPort see `ClusterDriver.receiverPort`. If it is taken, the run gets another one. */
   async start(usualPort: number | undefined): Promise<void> {
-    if (!this.#isLed && !this.#isTraced) return;
+    if (!this.#isRedirected && !this.#isTraced) return;
     const { options, journal } = this.#context;
     const { killedRun, traceShare, loaded } = options;
     const earlier = killedRun?.state.intakeUrl ?? killedRun?.state.plan?.otlpEndpoint;
@@ -101,7 +101,7 @@ export class Pushes {
         this.#warn(`${earlier} is already in use, so the telemetry that the nodes push does not reach the run`);
       return start();
     });
-    this.#isAddressUntold = usualPort !== undefined && this.#isLed;
+    this.#isAddressUntold = usualPort !== undefined && this.#isRedirected;
     if (loaded.manifest.metrics === undefined && loaded.manifest.files.rules.length > 0) this.#tellAddress();
   }
 
@@ -114,7 +114,7 @@ export class Pushes {
       onShortened: (atHomeMs) => {
         this.#intervalAtHomeMs = Math.min(this.#intervalAtHomeMs ?? atHomeMs, atHomeMs);
       },
-      onLed: (name, { notes, warnings, environment }) => {
+      onRedirected: (name, { notes, warnings, environment }) => {
         if (environment !== undefined) this.#noteStore(name, environment);
         for (const note of notes) this.#say(`${name} ${note}`);
         for (const warning of warnings) this.#warn(`${name} ${warning}`);
@@ -132,7 +132,7 @@ export class Pushes {
    * system cannot push.
    */
   takePlaceOfScrapes(error: GamedayError): void {
-    if (!this.#isLed) throw error;
+    if (!this.#isRedirected) throw error;
     this.#unscraped = error.message;
     this.#say('no metrics endpoint answers, so the run relies on pushed metrics');
     this.#tellAddress();

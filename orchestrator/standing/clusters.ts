@@ -12,7 +12,7 @@ import { LOG_LINES, readyTimeoutMs, staysInForeground } from '../members/readine
 import type { ClusterNode, ClusterOptions } from '../members/types.ts';
 import { BRIDGE } from '../model/bridge.ts';
 import { GamedayError } from '../model/error.ts';
-import { leadsExporters } from '../model/exporters.ts';
+import { redirectsExporters } from '../model/exporters.ts';
 import { membersOf, urlOfPlace } from '../model/groups.ts';
 import type { DialledLink } from '../model/links.ts';
 import { setWords } from '../model/parameters.ts';
@@ -191,7 +191,7 @@ export class StandingClusters {
       logDirectory,
       hostNodes,
       otlpEndpoint: collectorUrl(observers),
-      leadsExporters: leadsExporters(manifest),
+      redirectsExporters: redirectsExporters(manifest),
       home,
       dataDirectory,
       readyTimeoutMs: readyTimeoutMs(manifest),
@@ -259,7 +259,7 @@ export class StandingClusters {
       ports: [...standing.nodes, ...(standing.backing ?? [])].map(({ ports }) => ports),
       links: standing.links?.plan,
       otlpEndpoint: collectorUrl(standing.observers),
-      leadsExporters: leadsExporters(manifest),
+      redirectsExporters: redirectsExporters(manifest),
     });
     return { cluster: control.cluster, control, standing, faultToken };
   }

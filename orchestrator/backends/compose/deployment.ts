@@ -225,7 +225,7 @@ export class Deployment {
   }
 }
 
-/** Repeats on `other` what the run has changed from `plain` to `changed`, such as the variables that lead telemetry to it. */
+/** Repeats on `other` what the run has changed from `plain` to `changed`, such as the variables that redirect telemetry to it. */
 function withChanges(other: unknown, plain: unknown, changed: unknown): unknown {
   if (isDeepStrictEqual(plain, changed)) return other;
   if (Array.isArray(changed)) {

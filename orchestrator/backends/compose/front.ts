@@ -1,4 +1,4 @@
-/** Leads a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
+/** Redirects a script into the run's copy of a project. The script keeps its URLs, and k6's option `hosts` changes where it connects. */
 
 import type { RunContext } from '../../context/run_context.ts';
 import type { ReplicaPort } from '../../inputs/compose/hosts.ts';

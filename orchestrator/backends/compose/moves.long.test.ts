@@ -120,7 +120,7 @@ describeWithDocker('a failover', () => {
       expect(new Set(seenBy(service, client).map(({ saw }) => saw))).toEqual(new Set(['start 1']));
   });
 
-  test.each(['api', 'worker'])('leads the name that %s uses to a new address, with the old data', (service) => {
+  test.each(['api', 'worker'])('points the name that %s uses to a new address, with the old data', (service) => {
     const answers = seenBy(service, 'looks the name up').filter(({ saw }) => saw.startsWith('start'));
     const [first, last] = [answers[0]!, answers.at(-1)!];
     expect([first.saw, last.saw]).toEqual(['start 1', 'start 2']);

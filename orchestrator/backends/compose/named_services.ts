@@ -45,7 +45,7 @@ import { isMounted, OwnMounts } from './mounts/own_mounts.ts';
 import { withMoves } from './moves.ts';
 import { type OwnCopy, ownCopy, type Publication, serviceOfReplica } from './own_copy.ts';
 import { OwnNetworks } from './own_networks.ts';
-import { leadPushes } from './pushes/lead.ts';
+import { redirectPushes } from './pushes/redirect.ts';
 import { assertBuildsStayApart } from './reach/builds.ts';
 import { privilegeWarnings } from './reach/privileges.ts';
 import { runningContainers, withRunningPorts } from './reach/running_original.ts';
@@ -183,7 +183,7 @@ async function startCopy(
         await copy!.compose('build');
       });
     await useFirstImages(copy, layout, options);
-    const pushes = await leadPushes(exposed, copy, filesPlace.folder, run);
+    const pushes = await redirectPushes(exposed, copy, filesPlace.folder, run);
     for (const message of privilegeWarnings(mounting)) run.options.emit({ type: 'warning', message });
     for (const { service, path } of mounts.hidden) noteBlocked(run, { by: service, host: path });
     await deployment?.prepare(copy, project, { names: gateway.names, mounts }, say);

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import type { Container } from 'kubernetes-types/core/v1.d.ts';
-import { leadPods } from './exporters.ts';
+import { redirectPods } from './exporters.ts';
 
 const RECEIVER = 'http://gameday-intake:4318';
 const ENDPOINT = 'OTEL_EXPORTER_OTLP_ENDPOINT';
@@ -11,7 +11,7 @@ const CONFIGURATION = `
 
 const object = (kind: string, name: string, more: object) => ({ apiVersion: 'v1', kind, metadata: { name }, ...more });
 
-function lead(settings: Partial<Container>) {
+function redirect(settings: Partial<Container>) {
   const api: Container = { name: 'api', image: 'api', ...settings };
   const volumeMounts = [{ name: 'files', mountPath: '/etc/otel' }];
   const relay: Container = { name: 'relay', image: 'relay', args: ['--config', '/etc/otel/a.yaml'], volumeMounts };
@@ -27,7 +27,7 @@ function lead(settings: Partial<Container>) {
       spec: { containers: [relay], volumes },
     }),
   ];
-  return { ...leadPods(objects, { ports: [] } as never), api, relay, objects };
+  return { ...redirectPods(objects, { ports: [] } as never), api, relay, objects };
 }
 
 const endpoint = (value: string) => ({ env: [{ name: ENDPOINT, value }] });
@@ -42,11 +42,11 @@ test.each<[Partial<Container>, string]>([
   [{ envFrom: [{ secretRef: { name: 'vendor' } }] }, RECEIVER],
   [{ env: [{ name: ENDPOINT, valueFrom: { secretKeyRef: { name: 'vendor', key: ENDPOINT } } }] }, RECEIVER],
 ])('a container with %j sends to %s', (settings, value) => {
-  expect(lead(settings).api.env!.filter(({ name }) => name === ENDPOINT)).toEqual([{ name: ENDPOINT, value }]);
+  expect(redirect(settings).api.env!.filter(({ name }) => name === ENDPOINT)).toEqual([{ name: ENDPOINT, value }]);
 });
 
 test("the team's collector sends to the runner, and the run says so", () => {
-  const { relay, objects, notes } = lead({ envFrom: [{ secretRef: { name: 'vendor' } }] });
+  const { relay, objects, notes } = redirect({ envFrom: [{ secretRef: { name: 'vendor' } }] });
   expect(relay.args).toEqual([`--config=env:${relay.env![0]!.name}`]);
   expect(relay.env![0]!.value).toContain(RECEIVER);
   expect(JSON.stringify(relay)).not.toContain(VENDOR);

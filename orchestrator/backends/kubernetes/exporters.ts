@@ -1,4 +1,4 @@
-/** Leads the exporters of a system's pods to the runner, which has the run's receiver. */
+/** Redirects the exporters of a system's pods to the runner, which has the run's receiver. */
 
 import { posix } from 'node:path';
 import type { Container, PodSpec } from 'kubernetes-types/core/v1.d.ts';
@@ -6,15 +6,15 @@ import type { SystemManifest } from '../../../api/system.ts';
 import {
   DEFAULT_ENDPOINT,
   intervalAtHomeMs,
-  type LedVariables,
-  leadText,
-  leadVariables,
+  type RedirectedVariables,
+  redirectText,
+  redirectVariables,
   sendsOnlyTraces,
 } from '../../inputs/telemetry/variables.ts';
 import { groupsOf } from '../../model/groups.ts';
 import { type KubernetesObject, type Labels, type PodTemplate, selects, templateOf } from '../../model/kubernetes.ts';
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
-import { leadCollectorCommand } from '../collector_command.ts';
+import { redirectCollectorCommand } from '../collector_command.ts';
 import { ROLE_LABEL, RUNNER } from './types.ts';
 
 export const RECEIVER_PORT = 4318;
@@ -29,7 +29,7 @@ interface Other extends KubernetesObject {
   spec?: { selector?: Labels; ports?: object[] };
 }
 
-export interface LedPods {
+export interface RedirectedPods {
   /** Whole sentences. */
   readonly notes: string[];
   readonly warnings: string[];
@@ -38,17 +38,17 @@ export interface LedPods {
 }
 
 /** Changes the objects, and adds the service of the receiver to them. */
-export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
+export function redirectPods(objects: Other[], manifest: SystemManifest): RedirectedPods {
   const scraped = groupsOf(manifest).flatMap((group) => group.ports.map(({ first }) => first));
   const pods = objects.flatMap((object) => {
     const template = templateOf(object);
     return template ? { ...template, name: object.metadata.name } : [];
   });
-  const all: LedPods = { notes: [], warnings: [], intervalsMs: [] };
+  const all: RedirectedPods = { notes: [], warnings: [], intervalsMs: [] };
   const isService = ({ host }: HostPort) => serviceAt(host, objects) !== undefined;
   const destinationOf = (address: HostPort) =>
     isService(address) || isLoopbackName(address.host) ? 'member' : 'outside';
-  const leading = {
+  const options = {
     receiverUrl: RECEIVER,
     destinationOf,
     isScraped: (port: number) => scraped.includes(port),
@@ -58,7 +58,12 @@ export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
       const environment = environmentOf(container, objects);
       const read = (path: string) => mountedText(path, container, pod.spec, objects);
       const words = [...(container.command ?? []), ...(container.args ?? [])];
-      return { pod, container, environment, collector: leadCollectorCommand(words, { environment, read }, leading) };
+      return {
+        pod,
+        container,
+        environment,
+        collector: redirectCollectorCommand(words, { environment, read }, options),
+      };
     }),
   );
   const withCollector = containers.filter(({ collector }) => collector).map(({ pod }) => pod);
@@ -68,29 +73,33 @@ export function leadPods(objects: Other[], manifest: SystemManifest): LedPods {
       // The metrics of such an SDK go to its own pod, as at home.
       (address === DEFAULT_ENDPOINT && sendsOnlyTraces(environment)) ||
       withCollector.some((other) =>
-        isLoopbackName(address.host) ? other === pod : leadsTo(serviceAt(address.host, objects), other),
+        isLoopbackName(address.host) ? other === pod : selectsPod(serviceAt(address.host, objects), other),
       );
-    const led: LedVariables = collector ?? leadVariables(environment, { receiverUrl: RECEIVER, stays });
-    const kept = (container.env ?? []).filter(({ name }) => !(name in led.variables) && !led.unset?.includes(name));
-    container.env = [...kept, ...Object.entries(led.variables).map(([name, value]) => ({ name, value }))];
+    const redirected: RedirectedVariables =
+      collector ?? redirectVariables(environment, { receiverUrl: RECEIVER, stays });
+    const kept = (container.env ?? []).filter(
+      ({ name }) => !(name in redirected.variables) && !redirected.unset?.includes(name),
+    );
+    container.env = [...kept, ...Object.entries(redirected.variables).map(([name, value]) => ({ name, value }))];
     if (collector === undefined) all.intervalsMs.push(intervalAtHomeMs(environment));
     else for (const key of ['command', 'args'] as const) container[key] &&= collector.words(container[key]);
-    for (const key of ['notes', 'warnings'] as const) all[key].push(...led[key].map((text) => `${pod.name} ${text}`));
+    for (const key of ['notes', 'warnings'] as const)
+      all[key].push(...redirected[key].map((text) => `${pod.name} ${text}`));
   }
-  all.notes.push(...leadFiles(objects, isService));
+  all.notes.push(...redirectFiles(objects, isService));
   const spec = { selector: { [ROLE_LABEL]: RUNNER }, ports: [{ port: RECEIVER_PORT }] };
   objects.push({ apiVersion: 'v1', kind: 'Service', metadata: { name: SERVICE }, spec });
   return all;
 }
 
 /** Changes the files in ConfigMaps, apart from those of collectors, and returns the notes. */
-function leadFiles(objects: readonly Other[], isService: (address: HostPort) => boolean): string[] {
+function redirectFiles(objects: readonly Other[], isService: (address: HostPort) => boolean): string[] {
   const stays = (address: HostPort) => isService(address) || isLoopbackName(address.host);
   const notes: string[] = [];
   for (const { data } of objects.filter(({ kind }) => kind === 'ConfigMap'))
     for (const [file, old] of Object.entries(data ?? {})) {
       if (!old.includes('\n') || old.includes('pipelines:')) continue;
-      const { text, hosts } = leadText(old, { receiverUrl: RECEIVER, stays });
+      const { text, hosts } = redirectText(old, { receiverUrl: RECEIVER, stays });
       data![file] = text;
       notes.push(...hosts.map((host) => `${file} points to the run instead of ${host}`));
     }
@@ -103,7 +112,7 @@ function serviceAt(host: string, objects: readonly Other[]): Other | undefined {
   return objects.find(({ kind, metadata, spec }) => kind === 'Service' && metadata.name === name && spec?.selector);
 }
 
-function leadsTo(service: Other | undefined, { metadata }: PodTemplate): boolean {
+function selectsPod(service: Other | undefined, { metadata }: PodTemplate): boolean {
   return service !== undefined && selects({ matchLabels: service.spec!.selector! }, metadata?.labels);
 }
 

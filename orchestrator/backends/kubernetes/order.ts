@@ -54,7 +54,7 @@ export interface Order {
   readonly secret: string;
   readonly faultToken?: string;
   readonly remoteWrite?: Endpoint;
-  /** See `LedPods`. */
+  /** See `RedirectedPods`. */
   readonly intervalsMs?: readonly number[] | undefined;
   /** The link filter by architecture, compressed and in Base64. Present if the scenario has a network fault. */
   readonly filters?: Readonly<Record<string, string>> | undefined;

@@ -15,7 +15,7 @@ import type { LoadedScenario } from '../../inputs/scenario/load.ts';
 import { learnObjects } from '../../inputs/secrets/kubernetes.ts';
 import { hasClusterSetUp } from '../../members/cluster_set_up.ts';
 import { GamedayError, recordedError } from '../../model/error.ts';
-import { leadsExporters } from '../../model/exporters.ts';
+import { redirectsExporters } from '../../model/exporters.ts';
 import { type KubernetesObject, type Named, named, templateOf } from '../../model/kubernetes.ts';
 import { type KubernetesRecord, RUN_FILES } from '../../model/record.ts';
 import { kubernetesFacts } from '../../model/repetition.ts';
@@ -26,7 +26,7 @@ import { adopt, type Copy } from './copy/objects.ts';
 import { fitPlacement } from './copy/placement.ts';
 import { fitStorage } from './copy/storage.ts';
 import { type DeploymentOptions, deploy } from './deployment.ts';
-import { leadPods } from './exporters.ts';
+import { redirectPods } from './exporters.ts';
 import { obtainFilters } from './filters.ts';
 import { Kubectl } from './kubectl.ts';
 import type { WithChart } from './manifest.ts';
@@ -105,7 +105,7 @@ class KubernetesRun {
       mark: this.#mark,
       isPrepared: destination.namespace !== undefined,
       secrets: { GAMEDAY_SECRET: this.#secret, ...(this.#faultToken && { GAMEDAY_ADMIN_TOKEN: this.#faultToken }) },
-      prepare: leadsExporters(loaded.manifest) ? (objects) => this.#leadExporters(objects) : undefined,
+      prepare: redirectsExporters(loaded.manifest) ? (objects) => this.#redirectExporters(objects) : undefined,
     };
     this.#runner = runnerObjects(overlay.objects, settings);
     this.#copy = runCopy(overlay, loaded, settings);
@@ -117,9 +117,9 @@ class KubernetesRun {
     return [...this.#runner, ...this.#copy.stages.flat()];
   }
 
-  #leadExporters(objects: KubernetesObject[]): void {
+  #redirectExporters(objects: KubernetesObject[]): void {
     const { emit, loaded } = this.#options;
-    const { notes, warnings, intervalsMs } = leadPods(objects, loaded.manifest);
+    const { notes, warnings, intervalsMs } = redirectPods(objects, loaded.manifest);
     this.#intervalsMs = intervalsMs;
     for (const text of notes) emit({ type: 'backend', label: 'telemetry', text });
     for (const message of warnings) emit({ type: 'warning', message });

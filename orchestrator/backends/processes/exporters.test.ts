@@ -9,7 +9,7 @@ import type { RunContext } from '../../context/run_context.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { freePort } from '../../programs/process/ports.ts';
 import { openEntrance } from '../../programs/relay.ts';
-import { type ExporterOptions, leadCommand } from './exporters.ts';
+import { type ExporterOptions, redirectCommand } from './exporters.ts';
 import { withOtlpPorts } from './otlp_ports.ts';
 
 const RECEIVER = 'http://127.0.0.1:7';
@@ -24,23 +24,27 @@ const plan: ClusterPlan = {
   tools: {},
 };
 
-function lead(command: Partial<NodeCommand>, options: Partial<ExporterOptions> = {}, instance?: string): NodeCommand {
+function redirect(
+  command: Partial<NodeCommand>,
+  options: Partial<ExporterOptions> = {},
+  instance?: string,
+): NodeCommand {
   const whole = { command: 'server', arguments: [], environment: {}, ...command };
-  return leadCommand(
+  return redirectCommand(
     whole,
     { name: 'shop', instance },
-    { home, plan, leadsExporters: true, otlpEndpoint: RECEIVER, ...options },
+    { home, plan, redirectsExporters: true, otlpEndpoint: RECEIVER, ...options },
   );
 }
 
 test("the default, the manifest's and a .env file's addresses lead to the run, but a member's stays", () => {
   writeFileSync(join(home, 'shop.env'), 'OTEL_EXPORTER_OTLP_METRICS_ENDPOINT=https://vendor.invalid/v1/metrics\n');
-  const endpointAfter = (url: string) => lead({ environment: { [ENDPOINT]: url } }).environment[ENDPOINT];
+  const endpointAfter = (url: string) => redirect({ environment: { [ENDPOINT]: url } }).environment[ENDPOINT];
   expect(['', 'http://localhost:4318', 'https://vendor.invalid:5000'].map(endpointAfter)).toEqual(
     Array(3).fill(RECEIVER),
   );
   expect(endpointAfter('http://localhost:5000')).toBe('http://localhost:5000');
-  expect(lead({ arguments: ['--env-file=shop.env'] }).environment).toMatchObject({
+  expect(redirect({ arguments: ['--env-file=shop.env'] }).environment).toMatchObject({
     OTEL_EXPORTER_OTLP_METRICS_ENDPOINT: `${RECEIVER}/v1/metrics`,
   });
 });
@@ -54,7 +58,7 @@ test('so do those in the command line', () => {
     '',
     `${ENDPOINT}="${url}" exec server`,
   ];
-  expect(lead({ arguments: words('https://vendor.invalid') }).arguments).toEqual(words(RECEIVER));
+  expect(redirect({ arguments: words('https://vendor.invalid') }).arguments).toEqual(words(RECEIVER));
 });
 
 test.each([
@@ -66,10 +70,10 @@ test.each([
     join(home, 'otel.yaml'),
     `exporters: { otlphttp: { endpoint: "https://vendor.invalid" } }\n${pipelines}`,
   );
-  const led = lead({ arguments: words });
-  const [, variable] = /--config=env:(\w+)$/.exec(led.arguments.at(-1)!)!;
-  expect(led.environment[variable!]).toContain(RECEIVER);
-  expect(JSON.stringify(led)).not.toMatch(/vendor.invalid|otel.yaml/);
+  const redirected = redirect({ arguments: words });
+  const [, variable] = /--config=env:(\w+)$/.exec(redirected.arguments.at(-1)!)!;
+  expect(redirected.environment[variable!]).toContain(RECEIVER);
+  expect(JSON.stringify(redirected)).not.toMatch(/vendor.invalid|otel.yaml/);
 });
 
 test("a usual port of OTLP leads to the run, but only for the run's members", async () => {
@@ -77,7 +81,11 @@ test("a usual port of OTLP leads to the run, but only for the run's members", as
   const port = await freePort();
   let ids = [process.pid];
   const cluster = { all: [{ member: { processes: { ids: () => ids } } }] } as unknown as Cluster;
-  const options = { otlpEndpoint: `http://127.0.0.1:${receiver.port}`, leadsExporters: true, onLed: () => undefined };
+  const options = {
+    otlpEndpoint: `http://127.0.0.1:${receiver.port}`,
+    redirectsExporters: true,
+    onRedirected: () => undefined,
+  };
   // A port that another program has is left to it.
   const driver = withOtlpPorts({ start: async () => cluster }, [receiver.port, port]);
   try {
@@ -93,16 +101,16 @@ test("a usual port of OTLP leads to the run, but only for the run's members", as
 
 test("without a receiver nothing is exported, and Gameday's own systems are left alone", () => {
   const environment = { [ENDPOINT]: 'https://vendor.invalid' };
-  expect(lead({ environment }, { otlpEndpoint: undefined }).environment).toMatchObject({
+  expect(redirect({ environment }, { otlpEndpoint: undefined }).environment).toMatchObject({
     [ENDPOINT]: 'http://nowhere.invalid',
     OTEL_METRICS_EXPORTER: 'none',
   });
-  expect(lead({ environment }, { leadsExporters: false }).environment).toEqual(environment);
+  expect(redirect({ environment }, { redirectsExporters: false }).environment).toEqual(environment);
 });
 
 test('peers get an instance, unless they have one', () => {
   const attributes = (given: string) =>
-    lead({ environment: { OTEL_RESOURCE_ATTRIBUTES: given } }, {}, '2').environment.OTEL_RESOURCE_ATTRIBUTES;
+    redirect({ environment: { OTEL_RESOURCE_ATTRIBUTES: given } }, {}, '2').environment.OTEL_RESOURCE_ATTRIBUTES;
   expect(['team=a', 'service.instance.id=x'].map(attributes)).toEqual([
     'team=a,service.instance.id=2',
     'service.instance.id=x',

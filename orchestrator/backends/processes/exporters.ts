@@ -1,4 +1,4 @@
-/** Leads the exporters of a user's command to the run, wherever the shell, the manifest or a `.env` points them. */
+/** Redirects the exporters of a user's command to the run, wherever the shell, the manifest or a `.env` points them. */
 
 import { resolve } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -6,14 +6,19 @@ import type { ClusterPlan, NodeCommand } from '../../../api/system.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { isEnvironmentFile } from '../../../basics/secrets/secret_files.ts';
 import { readText } from '../../files/read_text.ts';
-import { intervalAtHomeMs, type Leading, leadVariables, type Variables } from '../../inputs/telemetry/variables.ts';
+import {
+  intervalAtHomeMs,
+  type RedirectOptions,
+  redirectVariables,
+  type Variables,
+} from '../../inputs/telemetry/variables.ts';
 import type { ClusterOptions } from '../../members/types.ts';
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
-import { type LedCommand, leadCollectorCommand } from '../collector_command.ts';
+import { type RedirectedCommand, redirectCollectorCommand } from '../collector_command.ts';
 
 export type ExporterOptions = Pick<
   ClusterOptions,
-  'home' | 'leadsExporters' | 'otlpEndpoint' | 'onShortened' | 'onLed'
+  'home' | 'redirectsExporters' | 'otlpEndpoint' | 'onShortened' | 'onRedirected'
 > & {
   readonly plan: ClusterPlan;
 };
@@ -31,15 +36,15 @@ const SILENT = { OTEL_METRICS_EXPORTER: 'none', OTEL_TRACES_EXPORTER: 'none', OT
 /** Matches the value of a flag or of an assignment in a command line whose words are joined by NUL. */
 const SETTING = /(?<=(?:^|[\s\0])([\w.-]*(?:otel|otlp|remote.?write)[\w.-]*)[=\s\0]["']?)[^-\s\0"'][^\s\0"']*/gi;
 
-export function leadCommand(command: NodeCommand, sender: Sender, options: ExporterOptions): NodeCommand {
+export function redirectCommand(command: NodeCommand, sender: Sender, options: ExporterOptions): NodeCommand {
   const { otlpEndpoint, plan, home } = options;
-  if (!options.leadsExporters) return command;
+  if (!options.redirectsExporters) return command;
   const receiverUrl = otlpEndpoint ?? NOWHERE;
   const stays = (address: HostPort) => isOfCluster(address, plan);
   const ofFiles = fromFiles(command, home);
   const environment = { ...ofFiles, ...process.env, ...command.environment };
   const read = (path: string) => orUndefined(() => readText(resolve(home, path)));
-  const collector = leadCollectorCommand(
+  const collector = redirectCollectorCommand(
     command.arguments,
     { environment, read },
     {
@@ -48,17 +53,20 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
       isScraped: (port) => stays({ host: 'localhost', port }),
     },
   );
-  const led = collector ?? leadProgram(command, environment, { receiverUrl, stays });
-  options.onLed?.(sender.name, { ...led, environment: collector === undefined ? environment : undefined });
+  const redirected = collector ?? redirectProgram(command, environment, { receiverUrl, stays });
+  options.onRedirected?.(sender.name, {
+    ...redirected,
+    environment: collector === undefined ? environment : undefined,
+  });
   // A program that loads a file would set such a variable again, unless it is empty.
-  const unset = (led.unset ?? []).map((name) => [name, name in ofFiles ? '' : undefined]);
+  const unset = (redirected.unset ?? []).map((name) => [name, name in ofFiles ? '' : undefined]);
   if (collector === undefined) options.onShortened?.(intervalAtHomeMs(environment));
   return {
     ...command,
-    arguments: led.words(command.arguments),
+    arguments: redirected.words(command.arguments),
     environment: {
       ...command.environment,
-      ...led.variables,
+      ...redirected.variables,
       ...Object.fromEntries(unset),
       ...(collector === undefined && instanceVariable(environment, sender)),
       ...(otlpEndpoint === undefined && SILENT),
@@ -66,17 +74,17 @@ export function leadCommand(command: NodeCommand, sender: Sender, options: Expor
   };
 }
 
-function leadProgram(command: NodeCommand, environment: Variables, leading: Leading): LedCommand {
+function redirectProgram(command: NodeCommand, environment: Variables, options: RedirectOptions): RedirectedCommand {
   const words = command.arguments;
   const inWords = Object.fromEntries([...words.join('\0').matchAll(SETTING)].map(([value, name]) => [name!, value]));
-  const [led, ofWords] = [leadVariables(environment, leading), leadVariables(inWords, leading)];
+  const [redirected, ofWords] = [redirectVariables(environment, options), redirectVariables(inWords, options)];
   const newValue = (value: string, name: string) => ofWords.variables[name] ?? value;
   return {
-    variables: led.variables,
-    unset: led.unset,
+    variables: redirected.variables,
+    unset: redirected.unset,
     words: (old) => old.join('\0').replaceAll(SETTING, newValue).split('\0', old.length),
-    notes: [...new Set([...led.notes, ...ofWords.notes])],
-    warnings: [...led.warnings, ...ofWords.warnings],
+    notes: [...new Set([...redirected.notes, ...ofWords.notes])],
+    warnings: [...redirected.warnings, ...ofWords.warnings],
   };
 }
 

@@ -70,7 +70,7 @@ export function inNamespaces(driver: ClusterDriver): ClusterDriver {
     }
     const addresses = [...new Set([network.host(0), network.host(members.length - 1)])].join(' to ');
     run.options.emit({ type: 'backend', label: 'network', text: `a namespace for each node: ${addresses}` });
-    if (!options.leadsExporters && run.options.traceShare && USER_COLLECTOR.some((name) => process.env[name]))
+    if (!options.redirectsExporters && run.options.traceShare && USER_COLLECTOR.some((name) => process.env[name]))
       warn(
         `nodes in namespaces cannot reach the collector of ${USER_COLLECTOR[0]}: unset it, and the run stores their spans`,
       );

@@ -23,8 +23,8 @@ export interface LauncherOptions {
   readonly ownValues?: () => Partial<ClusterPlan>;
   readonly registry: ProcessRegistry;
   readonly workingDirectory: string;
-  /** Leads a command's exporters to the run. */
-  readonly lead?: ((command: NodeCommand) => NodeCommand) | undefined;
+  /** Redirects a command's exporters to the run. */
+  readonly redirect?: ((command: NodeCommand) => NodeCommand) | undefined;
   /** Puts a command line into the node's network namespace. */
   readonly wrap?: ((words: readonly string[]) => readonly string[]) | undefined;
 }
@@ -46,7 +46,7 @@ export function launcher({
   ownValues,
   registry,
   workingDirectory,
-  lead = (command) => command,
+  redirect = (command) => command,
   wrap = (words) => words,
 }: LauncherOptions): Launch {
   // Accounts are cached, because a look-up blocks and would delay the restart after a fault.
@@ -59,15 +59,15 @@ export function launcher({
     refuseSecretInWords(name, command);
     if (!accounts.has(command.user)) accounts.set(command.user, accountOf(command.user));
     const account = accounts.get(command.user);
-    const led = lead(command);
+    const redirected = redirect(command);
     const environment = {
       ...(account && variablesOf(account)),
-      ...led.environment,
+      ...redirected.environment,
       ...pathWith(plan.programFolders ?? [], command),
     };
     const written = [command.command, ...command.arguments];
     registry.commands.add({ name, words: written, environment: command.environment, files: command.files });
-    const own = [led.command, ...led.arguments];
+    const own = [redirected.command, ...redirected.arguments];
     // A missing program is started without wrappers, so that the error names it.
     const path = environment.PATH ?? process.env.PATH ?? '';
     const file = findProgram(command.command, path, workingDirectory);

@@ -32,7 +32,7 @@ import { listeningPorts } from '../../programs/process/listening.ts';
 import type { ProcessTable } from '../../programs/process/process_table.ts';
 import { type Ending, isRunning } from '../../programs/process/process_tree.ts';
 import { execBeside } from './exec.ts';
-import { type ExporterOptions, leadCommand } from './exporters.ts';
+import { type ExporterOptions, redirectCommand } from './exporters.ts';
 import { prepareCommands, runSetUp } from './hook_commands.ts';
 import { holdsSecret, type Launch, launcher } from './launcher.ts';
 import { type Commands, commandsOf, lastingOf } from './node_commands.ts';
@@ -112,8 +112,8 @@ export class ProcessMember implements Member, LocalProcesses, MemberData {
     const hasPeers = places.filter((each) => each.group === place.group).length > 1;
     const instance = group.takesLoad ? String(position) : fileNameOf({ name });
     const sender = { name: place.group ?? manifest.name, instance: hasPeers ? instance : undefined };
-    const lead = (command: NodeCommand) => leadCommand(command, sender, options);
-    this.#launch = launcher({ place, plan, registry, workingDirectory: options.home, lead, wrap, ownValues });
+    const redirect = (command: NodeCommand) => redirectCommand(command, sender, options);
+    this.#launch = launcher({ place, plan, registry, workingDirectory: options.home, redirect, wrap, ownValues });
     this.#data = new NodeData(
       place.dataDirectory,
       places.map(({ dataDirectory }) => dataDirectory),

@@ -13,7 +13,7 @@ export function withOtlpPorts(driver: ClusterDriver, ports: readonly number[] = 
     // The members come first, since one may be a collector.
     const cluster = await driver.start(options, run);
     // Trials and the sides of a gate run side by side, and keep no pushes.
-    if (!options.leadsExporters || options.onLed === undefined) return cluster;
+    if (!options.redirectsExporters || options.onRedirected === undefined) return cluster;
     // What other programs of this machine push must not get into the run.
     const take = async (socket: Socket) => {
       const sockets = await readSockets(cluster.all.flatMap(({ member }) => member.processes?.ids() ?? []));

@@ -81,7 +81,7 @@ function runningOf({ nodes, front }: Cluster, manifest: SystemManifest, signal: 
     const { host, port } = hostPortOfUrl(new URL(url));
     const address = front.hosts[matchingKey(Object.keys(front.hosts), `${host}:${port}`) ?? ''];
     // The URL itself would lead to the team's own stack.
-    if (address === undefined) throw new GamedayError('COMPOSE', `${url} does not lead into the copy`);
+    if (address === undefined) throw new GamedayError('COMPOSE', `${url} is not an address of the copy`);
     return { url, port: Number(address.split(':').at(-1)), signal };
   };
   return { entry, nodes: sites };

@@ -17,12 +17,12 @@ export function linksOf(kind: LinkKind, { nodes, groups, peers, parameters }: Sh
   const { direction = kind === 'packet_loss' ? 'in' : 'both', clients } = parameters;
   const targets = new Set(groups?.[0] ?? nodes.map(({ index }) => index));
   const sides = groups?.map((group) => new Set(group));
-  const leadsOut = (from: number, to: number) =>
+  const goesOut = (from: number, to: number) =>
     (targets.has(from) || (sides !== undefined && direction === 'both')) && (peers?.includes(to) ?? true);
   const isAffected = (from: number, to: number) =>
     from !== to &&
     !sides?.some((side) => side.has(from) && side.has(to)) &&
-    ((direction !== 'in' && leadsOut(from, to)) || (direction !== 'out' && leadsOut(to, from)));
+    ((direction !== 'in' && goesOut(from, to)) || (direction !== 'out' && goesOut(to, from)));
   const members = [...Array(count).keys()].filter((member) => sides?.some((side) => side.has(member)) ?? true);
   const links = members.flatMap((from) => members.filter((to) => isAffected(from, to)).map((to) => ({ from, to })));
   return clients ? [...links, ...[...targets].map((to) => ({ from: CLIENTS, to }))] : links;

@@ -146,7 +146,7 @@ function whyVanished(routes: readonly RouteResult[]): string | undefined {
   const gone = routes.find(({ status, answers }) => status === 'gone' && answers.head === undefined);
   const hasSuccessor = routes.some(({ status, answers }) => status === 'new' && answers.base === undefined);
   if (gone === undefined || hasSuccessor) return undefined;
-  return `${gone.name} is never requested with the head, and no new route replaces it: check the responses that should lead the script to it`;
+  return `${gone.name} is never requested with the head, and no new route replaces it: check the responses that should take the script there`;
 }
 
 /** A busy neighbour may saturate a side now and then. The bounds then allow for that pair. */

@@ -89,7 +89,7 @@ export class Hosts {
 
   /**
    * Returns the ports in containers that may answer at an address. There are none if it is outside the project.
-   * @param onMachine the port of this machine to which the caller's own names lead the address
+   * @param onMachine the port of this machine to which the caller's own names map the address
    */
   behind({ host, port }: HostPort, onMachine?: number): ReplicaPort[] {
     const wanted = onMachine ?? (isLoopbackName(host) || MACHINE.includes(host) ? port : undefined);

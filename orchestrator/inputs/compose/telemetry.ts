@@ -3,7 +3,7 @@
 import { type HostPort, isLoopbackName } from '../../model/routes.ts';
 import { type Destination, VENDOR } from '../telemetry/collector.ts';
 import { type Store, storeNamed } from '../telemetry/stores.ts';
-import { leadText, leadVariables, OTLP_PORTS } from '../telemetry/variables.ts';
+import { OTLP_PORTS, redirectText, redirectVariables } from '../telemetry/variables.ts';
 import { collectorOf, isCollector, runsCollector, variablesOf } from './collectors.ts';
 import { Hosts } from './hosts.ts';
 import { hostsIn, type Setting, settingsOf } from './named_hosts.ts';
@@ -96,30 +96,32 @@ function isUsed(project: ComposeProject, store: string): boolean {
   return Object.entries(project.services).some(([name, service]) => {
     const isOfMonitoring = [name, ...programsOf(service)].some((word) => MONITORING.test(word));
     if (isOfMonitoring || whyLeftOut(name, service) || isStore(service) || isAgent(service)) return false;
-    const urls = ledSettings(project, service).flatMap(({ text }) => text.match(/(?<=https?:\/\/)[\w.-]+/g) ?? []);
+    const urls = redirectedSettings(project, service).flatMap(
+      ({ text }) => text.match(/(?<=https?:\/\/)[\w.-]+/g) ?? [],
+    );
     return urls.some((host) => names.includes(host)) && !isCollector(service, project);
   });
 }
 
 /** Returns a service's settings without the addresses that are known to be those of exporters. */
-function ledSettings(project: ComposeProject, service: Service): Setting[] {
-  const { variables } = leadVariables(variablesOf(service), { receiverUrl: RECEIVER.url });
+function redirectedSettings(project: ComposeProject, service: Service): Setting[] {
+  const { variables } = redirectVariables(variablesOf(service), { receiverUrl: RECEIVER.url });
   const settings = settingsOf(project, { ...service, environment: { ...service.environment, ...variables } });
-  return settings.map(({ where, text }) => ({ where, text: leadText(text, { receiverUrl: RECEIVER.url }).text }));
+  return settings.map(({ where, text }) => ({ where, text: redirectText(text, { receiverUrl: RECEIVER.url }).text }));
 }
 
 export function isAgent(service: Service): boolean {
   return programsOf(service).some((each) => AGENT.test(each)) || /(^|\/)grafana\/agent\b/.test(service.image ?? '');
 }
 
-/** Returns an outside host or a vendor that an agent's settings still name when its known addresses are led. */
+/** Returns an outside host or a vendor that an agent's settings still name when its known addresses are redirected. */
 function outsideOfAgent(project: ComposeProject, service: Service): string | undefined {
   const hosts = new Hosts(project, Object.keys(project.services));
-  const led = ledSettings(project, service);
+  const redirected = redirectedSettings(project, service);
   const isOutside = (address: HostPort) =>
     address.host !== RECEIVER.host && !isLoopbackName(address.host) && hosts.behind(address).length === 0;
-  const outside = led.flatMap(hostsIn).find(({ host, port = 0 }) => isOutside({ host, port }));
-  const plugins = led.flatMap(
+  const outside = redirected.flatMap(hostsIn).find(({ host, port = 0 }) => isOutside({ host, port }));
+  const plugins = redirected.flatMap(
     ({ text }) => text.match(/(?<=(exporter\.|outputs\.|\b(type|name)[ \t:="]{1,12}))\w+/gi) ?? [],
   );
   if (outside === undefined && service.build !== undefined) return 'addresses in its image';

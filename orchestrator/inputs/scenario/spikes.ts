@@ -28,7 +28,7 @@ export function* spikeProblems({ scenario: { faults, load }, at }: CheckInput): 
     if (!(factorOf(fault) > 1 && factorOf(fault) <= FACTOR_MAX))
       yield problem(`the spike is "${fault.target}": expected a factor above 1 and up to ${FACTOR_MAX}, such as 5x`);
     if (load.closed !== undefined) yield problem('the profile count has no rate that a spike could multiply');
-    const unplanned = leadingTo(fault, faults).find(({ when, calmMs, roll }) => (when ?? calmMs ?? roll) !== undefined);
+    const unplanned = chainUpTo(fault, faults).find(({ when, calmMs, roll }) => (when ?? calmMs ?? roll) !== undefined);
     if (unplanned !== undefined)
       yield problem(
         `k6 needs the time of a spike before it starts, but that of "${unplanned.name}" depends on the run`,
@@ -37,8 +37,8 @@ export function* spikeProblems({ scenario: { faults, load }, at }: CheckInput): 
 }
 
 /** Returns the fault, and those that it follows. */
-function leadingTo(fault: FaultPlan, faults: readonly FaultPlan[]): FaultPlan[] {
+function chainUpTo(fault: FaultPlan, faults: readonly FaultPlan[]): FaultPlan[] {
   const others = faults.filter((other) => other !== fault);
   const before = others.find(({ name }) => name === fault.after?.fault);
-  return before === undefined ? [fault] : [fault, ...leadingTo(before, others)];
+  return before === undefined ? [fault] : [fault, ...chainUpTo(before, others)];
 }

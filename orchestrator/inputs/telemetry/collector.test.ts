@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { type Destination, leadCollector } from './collector.ts';
+import { type Destination, redirectCollector } from './collector.ts';
 import { collectorSources, readCollector } from './collector_sources.ts';
 
 const receiverUrl = 'http://run:4318';
@@ -24,14 +24,14 @@ const EXPORTERS = {
   debug: null,
 };
 
-function led(pipelines: Readonly<Record<string, readonly string[]>>, more = {}, service = {}) {
+function redirected(pipelines: Readonly<Record<string, readonly string[]>>, more = {}, service = {}) {
   const all = Object.entries(pipelines).map(([name, exporters]) => [name, { receivers: ['otlp'], exporters }]);
   const text = JSON.stringify({
     exporters: EXPORTERS,
     ...more,
     service: { ...service, pipelines: Object.fromEntries(all) },
   });
-  return leadCollector(readCollector(['file'], { environment: {}, read: () => text })!, {
+  return redirectCollector(readCollector(['file'], { environment: {}, read: () => text })!, {
     receiverUrl,
     destinationOf: ({ host }) => DESTINATIONS[host] ?? 'outside',
     isScraped: (port) => port === 8889,
@@ -52,15 +52,15 @@ test.each([
   [{ traces: ['otlp/tempo'] }, { traces: ['otlp/tempo', 'otlp/gameday'] }],
   [{ traces: ['otlp/tempo', 'otlp/vendor'] }, { traces: ['otlp/tempo', 'otlp/vendor'] }],
 ])('the data of %j reach the run once, and no vendor', (before, after) => {
-  const { fields } = led(before);
+  const { fields } = redirected(before);
   const pipelines = Object.entries(after).map(([name, exporters]) => [name, { receivers: ['otlp'], exporters }]);
   expect(fields.service).toEqual({ pipelines: Object.fromEntries(pipelines), extensions: [] });
   expect(Object.keys(fields.exporters!)).toEqual(Object.values(after).flat());
   expect(JSON.stringify(fields)).not.toMatch(/vendor\.example|hush/);
 });
 
-test('a led exporter keeps the settings that make names and labels', () => {
-  const { fields, notes } = led({
+test('a redirected exporter keeps the settings that make names and labels', () => {
+  const { fields, notes } = redirected({
     metrics: ['prometheusremotewrite', 'datadog'],
     traces: ['otlp/vendor'],
     logs: ['otlp_http/vendor'],
@@ -78,7 +78,7 @@ test('extensions and own telemetry that call out are left out, and long waits ar
   const readers = [{ periodic: { exporter: { otlp: { endpoint: 'https://vendor.example' } } } }];
   const processors = { batch: { timeout: '10s' }, 'batch/fast': null };
   const service = { extensions: Object.keys(extensions), telemetry: { metrics: { readers } } };
-  const { fields, notes } = led({ metrics: ['otlp/vendor'] }, { extensions, processors }, service);
+  const { fields, notes } = redirected({ metrics: ['otlp/vendor'] }, { extensions, processors }, service);
   expect(JSON.stringify(fields)).not.toContain('vendor.example');
   expect(fields).toMatchObject({
     service: { extensions: ['health_check'] },

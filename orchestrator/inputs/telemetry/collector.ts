@@ -17,7 +17,7 @@ import type { MetricsExporter } from './variables.ts';
  */
 export type Destination = 'store' | 'collector' | 'traces' | 'member' | 'outside';
 
-export interface CollectorLeading {
+export interface CollectorRedirectOptions {
   /** The URL of the run's receiver, as the collector reaches it. */
   readonly receiverUrl: string;
   readonly destinationOf: (address: HostPort) => Destination;
@@ -27,7 +27,7 @@ export interface CollectorLeading {
   readonly takesOnlyTraces?: (address: HostPort) => boolean;
 }
 
-export interface LedCollector {
+export interface RedirectedCollector {
   /** The whole configuration. It may hold secrets. */
   readonly fields: Fields;
   /** Sentences without a subject that say what was changed. */
@@ -38,7 +38,7 @@ export interface LedCollector {
 
 interface Exporter {
   readonly id: string;
-  readonly action: 'keep' | 'lead' | 'drop';
+  readonly action: 'keep' | 'redirect' | 'drop';
   readonly destination: Destination;
   readonly address: HostPort | undefined;
   /** How near its data are to those that the team's rules read, from 0. It is infinite if they do not reach the run. */
@@ -65,23 +65,26 @@ const CONNECTION_KEY = /endpoint$|^(auth|authority|headers|tls|proxy_url|compres
 const ROUTER = /^(routing|failover|round_?robin)/;
 const RANKS = { scraped: 0, collector: 1, store: 2, outside: 3, traces: 6, member: Infinity };
 
-export function leadCollector(configuration: CollectorConfiguration, leading: CollectorLeading): LedCollector {
+export function redirectCollector(
+  configuration: CollectorConfiguration,
+  options: CollectorRedirectOptions,
+): RedirectedCollector {
   const { fields, resolved } = configuration;
   const service = fieldsOf(fields.service);
   const defined = fieldsOf(fields.exporters);
   const leaves = (settings: unknown) =>
-    addressesIn(settings, resolved).some((address) => leading.destinationOf(address) === 'outside');
-  const exporters = Object.keys(defined).map((id) => exporterOf(id, configuration, leading));
+    addressesIn(settings, resolved).some((address) => options.destinationOf(address) === 'outside');
+  const exporters = Object.keys(defined).map((id) => exporterOf(id, configuration, options));
   const own = `${Object.keys(defined).map(typeOf).find(isOtlp) ?? 'otlphttp'}/gameday`;
-  const { pipelines, used, ofMetrics } = leadPipelines(configuration, exporters, own, leading);
+  const { pipelines, used, ofMetrics } = redirectPipelines(configuration, exporters, own, options);
   const chosen = new Set(Object.values(pipelines).flatMap((pipeline) => texts(pipeline.exporters)));
-  const led = exporters.filter(({ id, action }) => action === 'lead' && chosen.has(id));
+  const redirected = exporters.filter(({ id, action }) => action === 'redirect' && chosen.has(id));
   const left = used.filter(({ id }) => !chosen.has(id));
   const newExporters = [...chosen].flatMap((id) => {
     if (id === witnessOf(own))
-      return [[id, { ...ledSettings(id, {}, leading.receiverUrl), headers: { [ARRIVALS.header]: '1' } }]];
-    if (id === own || led.some((each) => each.id === id))
-      return [[id, ledSettings(id, defined[id], leading.receiverUrl)]];
+      return [[id, { ...redirectedSettings(id, {}, options.receiverUrl), headers: { [ARRIVALS.header]: '1' } }]];
+    if (id === own || redirected.some((each) => each.id === id))
+      return [[id, redirectedSettings(id, defined[id], options.receiverUrl)]];
     return id in defined ? [[id, defined[id]]] : [];
   });
   const { fields: prompt, shortened } = withShortWaits(fields, resolved, leaves);
@@ -110,7 +113,7 @@ export function leadCollector(configuration: CollectorConfiguration, leading: Co
       },
     },
     notes: [
-      led.length > 0 && `sends to the run with ${listText(named(led))}`,
+      redirected.length > 0 && `sends to the run with ${listText(named(redirected))}`,
       chosen.has(own) && `gets the exporter ${own}, which sends to the run`,
       chosen.has(witnessOf(own)) && `gets the exporter ${witnessOf(own)}, which tells the run when metrics arrive`,
       dropped.length > 0 && `runs without ${listText(dropped)}`,
@@ -124,34 +127,38 @@ export function leadCollector(configuration: CollectorConfiguration, leading: Co
   };
 }
 
-function exporterOf(id: string, { fields, resolved }: CollectorConfiguration, leading: CollectorLeading): Exporter {
+function exporterOf(
+  id: string,
+  { fields, resolved }: CollectorConfiguration,
+  options: CollectorRedirectOptions,
+): Exporter {
   const type = typeOf(id);
   const addresses = addressesIn(fieldsOf(fields.exporters)[id], resolved);
   if (LOCAL.test(type)) {
     const port = Number(/:(\d+)$/.exec(resolved(fieldsOf(fieldsOf(fields.exporters)[id]).endpoint))?.[1]);
     const destination = type.startsWith('jaeger') ? 'traces' : 'member';
-    const rank = RANKS[type === 'prometheus' && leading.isScraped(port) ? 'scraped' : destination];
+    const rank = RANKS[type === 'prometheus' && options.isScraped(port) ? 'scraped' : destination];
     return { id, action: 'keep', destination, address: undefined, rank };
   }
-  const all = VENDOR.test(type) ? [] : addresses.map(leading.destinationOf);
+  const all = VENDOR.test(type) ? [] : addresses.map(options.destinationOf);
   const destination = all.includes('outside') ? 'outside' : all.includes('store') ? 'store' : (all[0] ?? 'outside');
   const known = { id, destination, address: addresses[0] };
   if (destination !== 'store' && destination !== 'outside')
     return { ...known, action: 'keep', rank: RANKS[destination] };
   if (!isOtlp(type) && !REMOTE_WRITE.test(type)) return { ...known, action: 'drop', rank: RANKS.outside + 2 };
   // Of two outside backends, the rules more likely read the one that takes remote write.
-  return { ...known, action: 'lead', rank: RANKS[destination] + Number(destination === 'outside' && isOtlp(type)) };
+  return { ...known, action: 'redirect', rank: RANKS[destination] + Number(destination === 'outside' && isOtlp(type)) };
 }
 
 /**
  * Gives each pipeline one way to the run, so that nothing arrives twice.
- * @param own the exporter to use where the team has none that can be led
+ * @param own the exporter to use where the team has none that can be redirected
  */
-function leadPipelines(
+function redirectPipelines(
   { fields, resolved }: CollectorConfiguration,
   exporters: readonly Exporter[],
   own: string,
-  leading: CollectorLeading,
+  options: CollectorRedirectOptions,
 ) {
   const written = Object.entries(fieldsOf(fieldsOf(fields.service).pipelines));
   const idsOf = (pipeline: unknown, key: string) => texts(fieldsOf(pipeline)[key]).map(resolved);
@@ -162,7 +169,7 @@ function leadPipelines(
   }));
   const bestOf = (signal: string, among: readonly Exporter[]) => {
     const rankOf = ({ address, rank }: Exporter) =>
-      signal === 'metrics' && address && leading.takesOnlyTraces?.(address) ? RANKS.traces : rank;
+      signal === 'metrics' && address && options.takesOnlyTraces?.(address) ? RANKS.traces : rank;
     return exporters
       .filter((each) => among.includes(each) && each.rank < Infinity)
       .sort((a, b) => rankOf(a) - rankOf(b))[0];
@@ -207,7 +214,7 @@ function witnessOf(own: string): string {
   return `${own}-arrivals`;
 }
 
-function ledSettings(id: string, settings: unknown, receiverUrl: string): Fields {
+function redirectedSettings(id: string, settings: unknown, receiverUrl: string): Fields {
   const kept = Object.fromEntries(Object.entries(fieldsOf(settings)).filter(([key]) => !CONNECTION_KEY.test(key)));
   if (GRPC.test(typeOf(id))) return { ...kept, endpoint: new URL(receiverUrl).host, tls: { insecure: true } };
   return { ...kept, endpoint: HTTP.test(typeOf(id)) ? receiverUrl : `${receiverUrl}/api/v1/write` };

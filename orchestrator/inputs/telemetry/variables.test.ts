@@ -1,11 +1,11 @@
 import { expect, test } from '@jest/globals';
-import { exportsMetrics, intervalAtHomeMs, leadText, leadVariables, type Variables } from './variables.ts';
+import { exportsMetrics, intervalAtHomeMs, redirectText, redirectVariables, type Variables } from './variables.ts';
 
 const receiverUrl = 'http://127.0.0.1:9';
-const led = (environment: Variables) =>
-  leadVariables(environment, { receiverUrl, stays: ({ host }) => host === 'otel' });
+const redirected = (environment: Variables) =>
+  redirectVariables(environment, { receiverUrl, stays: ({ host }) => host === 'otel' });
 
-test('an address is led to the run in the form that it has', () => {
+test('an address is redirected to the run in the form that it has', () => {
   for (const [name, before, after] of [
     ['OTEL_EXPORTER_OTLP_ENDPOINT', 'https://user:key@vendor.example/otlp', receiverUrl],
     ['OTEL_EXPORTER_OTLP_ENDPOINT', 'vendor.example:4317', '127.0.0.1:9'],
@@ -28,12 +28,12 @@ test('an address is led to the run in the form that it has', () => {
     ['OTLP_LISTEN_ADDR', '0.0.0.0:9000', undefined],
     ['PAYMENTS_URL', 'https://pay.example/v1/metrics', undefined],
   ] as const)
-    expect(led({ [name]: before }).variables[name]).toBe(after);
+    expect(redirected({ [name]: before }).variables[name]).toBe(after);
 });
 
 test("a vendor's credentials go, and the notes name only its host", () => {
   const credentials = { OTEL_EXPORTER_OTLP_HEADERS: 'key=hush', OTEL_EXPORTER_OTLP_CERTIFICATE: '/ca.pem' };
-  const { variables, unset, notes } = led({
+  const { variables, unset, notes } = redirected({
     ...credentials,
     OTEL_EXPORTER_OTLP_ENDPOINT: 'me:hush@vendor.example:443',
   });
@@ -41,13 +41,13 @@ test("a vendor's credentials go, and the notes name only its host", () => {
   expect([variables.OTEL_EXPORTER_OTLP_CERTIFICATE, unset]).toEqual([undefined, ['OTEL_EXPORTER_OTLP_CERTIFICATE']]);
   expect(variables.OTEL_EXPORTER_OTLP_INSECURE).toBe('true');
   expect(notes).toEqual(['sends its telemetry to the run instead of vendor.example (OTEL_EXPORTER_OTLP_ENDPOINT)']);
-  const kept = led({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' });
+  const kept = redirected({ ...credentials, OTEL_EXPORTER_OTLP_ENDPOINT: 'http://otel:4318' });
   expect(kept.variables.OTEL_EXPORTER_OTLP_HEADERS).toBe(undefined);
 });
 
 test("deltas for a vendor become sums, and those for the team's Prometheus stay", () => {
   const name = 'OTEL_EXPORTER_OTLP_METRICS_TEMPORALITY_PREFERENCE';
-  const after = (url: string) => led({ [name]: 'delta', OTEL_EXPORTER_OTLP_ENDPOINT: url }).variables[name];
+  const after = (url: string) => redirected({ [name]: 'delta', OTEL_EXPORTER_OTLP_ENDPOINT: url }).variables[name];
   expect(['https://vendor.example', 'http://prometheus:9090/api/v1/otlp'].map(after)).toEqual([
     'cumulative',
     undefined,
@@ -55,7 +55,7 @@ test("deltas for a vendor become sums, and those for the team's Prometheus stay"
 });
 
 test('intervals only get shorter, and the timeout fits the interval', () => {
-  expect(led({})).toEqual({
+  expect(redirected({})).toEqual({
     variables: {
       OTEL_EXPORTER_OTLP_ENDPOINT: receiverUrl,
       OTEL_METRIC_EXPORT_INTERVAL: '1000',
@@ -65,13 +65,14 @@ test('intervals only get shorter, and the timeout fits the interval', () => {
     notes: [],
     warnings: [],
   });
-  const { variables } = led({ OTEL_METRIC_EXPORT_INTERVAL: '200', OTEL_METRIC_EXPORT_TIMEOUT: '30000' });
+  const { variables } = redirected({ OTEL_METRIC_EXPORT_INTERVAL: '200', OTEL_METRIC_EXPORT_TIMEOUT: '30000' });
   expect([variables.OTEL_METRIC_EXPORT_INTERVAL, variables.OTEL_METRIC_EXPORT_TIMEOUT]).toEqual([undefined, '200']);
 });
 
 test("Micrometer's maxima and percentiles keep their window", () => {
   const step = { MANAGEMENT_OTLP_METRICS_EXPORT_STEP: 'PT10S' };
-  const windowOf = (environment: Variables) => led(environment).variables.MANAGEMENT_METRICS_DISTRIBUTION_EXPIRY_ALL;
+  const windowOf = (environment: Variables) =>
+    redirected(environment).variables.MANAGEMENT_METRICS_DISTRIBUTION_EXPIRY_ALL;
   const own = { ...step, MANAGEMENT_METRICS_DISTRIBUTION_EXPIRY_ALL: '5m' };
   expect([{ SPRING_PROFILES_ACTIVE: 'dev' }, step, own, {}].map(windowOf)).toEqual([
     '1m',
@@ -90,14 +91,14 @@ test('in a file, only addresses of exporters change', () => {
     'url: "https://d.example/v1/logs"',
   ];
   const after = [`OTEL_EXPORTER_OTLP_ENDPOINT=${receiverUrl}`, 'to: 127.0.0.1:9', `url: "${receiverUrl}/v1/logs"`];
-  expect(leadText([...kept, ...before].join('\n'), { receiverUrl, stays: ({ host }) => host === 'otel' })).toEqual({
+  expect(redirectText([...kept, ...before].join('\n'), { receiverUrl, stays: ({ host }) => host === 'otel' })).toEqual({
     text: [...kept, ...after].join('\n'),
     hosts: ['b.example', 'c.example', 'd.example'],
   });
 });
 
 test('a file of the SDK is named, since it overrides the variables', () => {
-  expect(led({ OTEL_CONFIG_FILE: '/otel.yaml' }).warnings[0]!).toMatch(/the file in OTEL_CONFIG_FILE/);
+  expect(redirected({ OTEL_CONFIG_FILE: '/otel.yaml' }).warnings[0]!).toMatch(/the file in OTEL_CONFIG_FILE/);
 });
 
 test('an endpoint for traces alone shows no pushed metrics', () => {

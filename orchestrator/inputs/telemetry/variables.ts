@@ -1,4 +1,4 @@
-/** Leads the exporters of a process or a container to the run, by the variables that their SDKs read. */
+/** Redirects the exporters of a process or a container to the run, by the variables that their SDKs read. */
 
 import { listText } from '../../../basics/list_text.ts';
 import { parsePrometheusDuration } from '../../model/duration.ts';
@@ -6,7 +6,7 @@ import { type HostPort, hostPortOf } from '../../model/routes.ts';
 
 export type Variables = Readonly<Record<string, string | null | undefined>>;
 
-export interface Leading {
+export interface RedirectOptions {
   /** The URL of the run's receiver, as the program reaches it. */
   readonly receiverUrl: string;
   /**
@@ -16,14 +16,14 @@ export interface Leading {
   readonly stays?: (address: HostPort, isTaken: boolean) => boolean;
 }
 
-export interface LedVariables {
+export interface RedirectedVariables {
   /** The variables to set. */
   readonly variables: Record<string, string>;
   /** The variables to remove. They name files, and Java's SDK takes an empty name for a file that is missing. */
   readonly unset?: string[] | undefined;
   /** Sentences without a subject that say what was changed, such as `sends nothing to …`. They hold no secret. */
   readonly notes: string[];
-  /** Sentences of the same form that say what could not be led. */
+  /** Sentences of the same form that say what could not be redirected. */
   readonly warnings: string[];
 }
 
@@ -88,17 +88,20 @@ const FRAMEWORKS = [
 ] as const;
 
 /** Returns what to change in an environment, so that its exporters send to the run, and soon. */
-export function leadVariables(environment: Variables, { receiverUrl, stays = () => false }: Leading): LedVariables {
+export function redirectVariables(
+  environment: Variables,
+  { receiverUrl, stays = () => false }: RedirectOptions,
+): RedirectedVariables {
   const settings = settingsIn(environment);
   const exporters = exportersAmong(settings);
-  const led = exporters.filter(({ address, isTaken }) => !stays(address, isTaken));
-  const [taken, dropped] = [led.filter(({ isTaken }) => isTaken), led.filter(({ isTaken }) => !isTaken)];
-  const isAllLed = taken.length > 0 && exporters.every((each) => !each.isTaken || led.includes(each));
+  const redirected = exporters.filter(({ address, isTaken }) => !stays(address, isTaken));
+  const [taken, dropped] = [redirected.filter(({ isTaken }) => isTaken), redirected.filter(({ isTaken }) => !isTaken)];
+  const isAllRedirected = taken.length > 0 && exporters.every((each) => !each.isTaken || redirected.includes(each));
   const newValue = ({ name, key, value }: Setting): string | undefined => {
-    const exporter = led.find((each) => each.name === name && each.value === value);
-    if (exporter !== undefined) return ledAddress(exporter, receiverUrl);
+    const exporter = redirected.find((each) => each.name === name && each.value === value);
+    if (exporter !== undefined) return redirectedAddress(exporter, receiverUrl);
     if (INTERVAL.test(key)) return Number(value) <= EXPORT_INTERVAL_MS ? undefined : String(EXPORT_INTERVAL_MS);
-    if (!isAllLed) return undefined;
+    if (!isAllRedirected) return undefined;
     // Some vendors ask for deltas. Those for the team's Prometheus stay, so that the run stores or drops them as that does.
     if (key.endsWith('_TEMPORALITY_PREFERENCE'))
       return taken.some((each) => each.value.includes('/api/v1/otlp')) ? undefined : 'cumulative';
@@ -111,9 +114,10 @@ export function leadVariables(environment: Variables, { receiverUrl, stays = () 
     ...(!environment[ENDPOINT] && !stays(DEFAULT_ENDPOINT, true) && { [ENDPOINT]: receiverUrl }),
     ...(taken.length > 0 && pastProxy(environment, receiverUrl)),
     // Without a scheme, gRPC would use TLS.
-    ...(isAllLed && taken.some(({ value }) => !value.includes('://')) && { OTEL_EXPORTER_OTLP_INSECURE: 'true' }),
+    ...(isAllRedirected &&
+      taken.some(({ value }) => !value.includes('://')) && { OTEL_EXPORTER_OTLP_INSECURE: 'true' }),
   };
-  const places = (all: typeof led) => listText(all.map(({ name, address }) => `${address.host} (${name})`));
+  const places = (all: typeof redirected) => listText(all.map(({ name, address }) => `${address.host} (${name})`));
   const notes = [
     taken.length > 0 && `sends its telemetry to the run instead of ${places(taken)}`,
     dropped.length > 0 && `sends nothing to ${places(dropped)}`,
@@ -123,7 +127,7 @@ export function leadVariables(environment: Variables, { receiverUrl, stays = () 
     .map(
       ({ name }) => `may export according to the file in ${name}, which Gameday does not change: unset it for the run`,
     );
-  const files = Object.keys(environment).filter((name) => isAllLed && TLS_FILE.test(name));
+  const files = Object.keys(environment).filter((name) => isAllRedirected && TLS_FILE.test(name));
   return { variables, unset: files.length > 0 ? files : undefined, notes, warnings };
 }
 
@@ -148,13 +152,16 @@ function writtenAddresses(text: string): WrittenAddress[] {
 }
 
 /** Returns the text with the run in place of these addresses, and the hosts that it no longer names. */
-export function leadText(text: string, { receiverUrl, stays = () => false }: Leading) {
-  const led = writtenAddresses(text).filter(({ address }) => !stays(address, true));
-  const leadOne = (rest: string, each: WrittenAddress) => {
-    const address = ledAddress({ ...each, isTaken: !each.value.includes('/loki/') }, receiverUrl);
+export function redirectText(text: string, { receiverUrl, stays = () => false }: RedirectOptions) {
+  const redirected = writtenAddresses(text).filter(({ address }) => !stays(address, true));
+  const redirectOne = (rest: string, each: WrittenAddress) => {
+    const address = redirectedAddress({ ...each, isTaken: !each.value.includes('/loki/') }, receiverUrl);
     return rest.slice(0, each.place) + address + rest.slice(each.place + each.value.length);
   };
-  return { text: led.reduceRight(leadOne, text), hosts: [...new Set(led.map(({ address }) => address.host))] };
+  return {
+    text: redirected.reduceRight(redirectOne, text),
+    hosts: [...new Set(redirected.map(({ address }) => address.host))],
+  };
 }
 
 /** The SDKs export once a minute unless they are told another interval. */
@@ -276,7 +283,7 @@ function isRemoteWrite({ key, value }: Setting): boolean {
 }
 
 /** The new address has the form of the old one: gRPC takes no path, and some programs no scheme. */
-function ledAddress(exporter: Setting & { readonly isTaken: boolean }, receiverUrl: string): string {
+function redirectedAddress(exporter: Setting & { readonly isTaken: boolean }, receiverUrl: string): string {
   const { key, value, isTaken } = exporter;
   const { host, hostname } = new URL(receiverUrl);
   if (key.endsWith('_HOST')) return hostname;

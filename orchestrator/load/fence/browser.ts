@@ -86,6 +86,6 @@ async function rulesOf({ host, port }: Place, { ofCopy }: BrowserReach): Promise
   const name = host.replace('*', 'any');
   const address = isLoopbackName(name) ? '127.0.0.1' : await addressOf(name);
   if (address !== undefined && isThisMachine(address)) return mapTo(address);
-  const leadsIntoCopy = ofCopy.some((key) => covers([{ host }], { host: key.replace(/:\d+$/, '') }));
-  return leadsIntoCopy ? [] : [`EXCLUDE ${host}`];
+  const reachesCopy = ofCopy.some((key) => covers([{ host }], { host: key.replace(/:\d+$/, '') }));
+  return reachesCopy ? [] : [`EXCLUDE ${host}`];
 }

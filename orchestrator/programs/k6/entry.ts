@@ -114,7 +114,7 @@ ${DEFAULT_EXPORT}
 `;
 }
 
-/** Returns the imports with which a wrapper leads the module `script` to the cluster. They must come before the script's. */
+/** Returns the imports with which a wrapper redirects the module `script` to the cluster. They must come before the script's. */
 export function addressImports({ isSpread, fence }: ScriptChanges, root: string): string {
   const module = (name: string) => importSpecifier(join(root, 'loadtests', name));
   const spreader = isSpread ? `import ${module('spread.ts')};\n` : '';

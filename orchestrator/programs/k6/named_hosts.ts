@@ -1,4 +1,4 @@
-/** Finds the addresses that a script names, in its text or through its variables, so that a run can lead them into a copy. */
+/** Finds the addresses that a script names, in its text or through its variables, so that a run can redirect them into a copy. */
 
 import type { Code } from '../../files/javascript/code.ts';
 import { isAddressName, variablesIn } from './address_variables.ts';

@@ -1,4 +1,4 @@
-/** Leads the scrapes of the members through the proxy, in a run that does not use the jobs of a team's `prometheus.yml`. */
+/** Redirects the scrapes of the members through the proxy, in a run that does not use the jobs of a team's `prometheus.yml`. */
 import { resolve } from 'node:path';
 import type { Document } from 'yaml';
 import type { SystemManifest } from '../../../api/system.ts';

@@ -17,7 +17,7 @@ export type StandIns = ReadonlyMap<string, StandInServer>;
 /** A path may hold any number of ids. */
 const WARNINGS_MAX = 10;
 
-/** Docker leads a name of the project to its container, so a stand-in would never get a call. Throws MANIFEST_INVALID. */
+/** Docker resolves a name of the project to its container, so a stand-in would never get a call. Throws MANIFEST_INVALID. */
 export function assertOutside(names: readonly string[], { project, started }: Layout): void {
   const hosts = new Hosts(project, started);
   for (const { host } of placesOf(names)) {

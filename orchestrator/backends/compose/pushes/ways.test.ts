@@ -2,8 +2,8 @@ import { expect, test } from '@jest/globals';
 import { layoutOf } from '../../../inputs/compose/layout.ts';
 import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { featuresAtHome } from '../../../inputs/compose/telemetry.ts';
-import { changesOf, leadService } from './led_service.ts';
 import { lostAtHome } from './lost_at_home.ts';
+import { changesOf, redirectService } from './redirected_service.ts';
 import { storeAtHome, waysOf } from './ways.ts';
 
 const configs = [{ source: 'own', target: '/own.yaml' }];
@@ -87,19 +87,19 @@ test.each([
   const layout = layoutWith({ agent }, content);
   expect(layout.scrapes).toEqual([]);
   expect(layout.scrapeSources.ofAgents).toContainEqual({ job: 'api', address: 'api:80', intervalMs: 15_000 });
-  expect(leadService(layout, 'agent').files['/own.yaml']).toMatch(/scrape_interval(: | = ")1000ms/);
+  expect(redirectService(layout, 'agent').files['/own.yaml']).toMatch(/scrape_interval(: | = ")1000ms/);
 });
 
 test('the run scrapes a page that the collector keeps to itself, and the jobs of Promtail stay as they are', () => {
   expect(layoutWith({ collector }, scraping('debug')).scrapes).toHaveLength(1);
   const layout = layoutWith({ agent: { image: 'grafana/promtail', configs } }, JOBS);
-  expect([layout.scrapes.length, leadService(layout, 'agent').files]).toEqual([1, {}]);
+  expect([layout.scrapes.length, redirectService(layout, 'agent').files]).toEqual([1, {}]);
 });
 
 test("the files for a vendor's TLS are removed from the variables of the service and of its image", () => {
   const api = { image: 'api', environment: { OTEL_EXPORTER_OTLP_CERTIFICATE: '/ca.pem' } };
   const ofImage = { OTEL_EXPORTER_OTLP_ENDPOINT: 'https://vendor.example', OTEL_EXPORTER_OTLP_CLIENT_KEY: '/key.pem' };
-  const { environment } = changesOf(api, leadService(layoutWith({ api }), 'api', ofImage), () => '');
+  const { environment } = changesOf(api, redirectService(layoutWith({ api }), 'api', ofImage), () => '');
   expect(environment).not.toHaveProperty('OTEL_EXPORTER_OTLP_CERTIFICATE');
   expect(environment).toHaveProperty('OTEL_EXPORTER_OTLP_CLIENT_KEY', null);
 });

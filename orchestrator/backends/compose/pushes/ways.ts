@@ -9,7 +9,7 @@ import { destinationOf, isAgent, storeOf, takesPushes } from '../../../inputs/co
 import { commonStore, type Store, storeNamed, storeRecord } from '../../../inputs/telemetry/stores.ts';
 import { type MetricsExporter, metricsExporters, type Variables } from '../../../inputs/telemetry/variables.ts';
 import type { StoreRecord } from '../../../model/pushes.ts';
-import { collectorInRun } from './led_service.ts';
+import { collectorInRun } from './redirected_service.ts';
 
 export interface Way extends MetricsExporter {
   /** The service that pushes. */

@@ -40,7 +40,7 @@ export function podDriver(namespace: Namespace, order: Order): ClusterDriver {
   return {
     hidesNodes: true,
     async start(options, run) {
-      if (options.leadsExporters) {
+      if (options.redirectsExporters) {
         const port = Number(new URL(options.otlpEndpoint!).port);
         entrance = await openEntrance('', RECEIVER_PORT, (socket) => relayTo(port, socket));
       }

@@ -1,4 +1,4 @@
-/** Leads a team's script to the Services of the copy, which it then reaches as other pods do. */
+/** Redirects a team's script to the Services of the copy, which it then reaches as other pods do. */
 
 import type { Service } from 'kubernetes-types/core/v1.d.ts';
 import type { Ingress } from 'kubernetes-types/networking/v1.d.ts';

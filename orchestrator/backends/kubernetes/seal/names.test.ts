@@ -23,7 +23,7 @@ test.each([
   [`loop.${DOMAIN}`, `loop.${DOMAIN}`],
   ['kubernetes.default.svc', 'kubernetes.default.svc.k8s.test'],
   ['kube-dns.kube-system.svc.cluster.local', DNS_SERVER],
-])('leads %s into the copy', (name, asked) => {
+])('redirects %s into the copy', (name, asked) => {
   expect(route(name)).toEqual({ asks: [asked] });
 });
 

@@ -9,7 +9,7 @@ import { startProxyIn } from './testing/proxy.ts';
 const folder = temporaryFolder();
 const portOf = (server: Server) => (server.address() as AddressInfo).port;
 
-test('the proxy leads a name to the replica that runs, and refuses every other address', async () => {
+test('the proxy routes a name to the replica that runs, and refuses every other address', async () => {
   const replicas = ['first', 'second'].map((name) =>
     createServer(({ url, headers }, response) => response.end(`${name} ${headers.host}${url}`)).listen(0, '127.0.0.1'),
   );

@@ -12,12 +12,17 @@ import { configurationFiles } from '../../../inputs/compose/named_hosts.ts';
 import type { Service } from '../../../inputs/compose/project.ts';
 import { destinationOf, isAgent, RECEIVER, storeOf } from '../../../inputs/compose/telemetry.ts';
 import { alloyWithShortWaits } from '../../../inputs/telemetry/alloy.ts';
-import { leadCollector } from '../../../inputs/telemetry/collector.ts';
+import { redirectCollector } from '../../../inputs/telemetry/collector.ts';
 import { providerOf } from '../../../inputs/telemetry/collector_sources.ts';
 import { vmagentWithShortWaits } from '../../../inputs/telemetry/collector_waits.ts';
-import { type Leading, leadText, leadVariables, type Variables } from '../../../inputs/telemetry/variables.ts';
+import {
+  type RedirectOptions,
+  redirectText,
+  redirectVariables,
+  type Variables,
+} from '../../../inputs/telemetry/variables.ts';
 
-export interface LedService {
+export interface RedirectedService {
   /** The variables to set. */
   readonly variables: Readonly<Record<string, string>>;
   /** The variables to remove, each with whether the image sets it. */
@@ -31,18 +36,26 @@ export interface LedService {
 }
 
 /** @param ofImage the variables that the service's image sets */
-export function leadService(layout: Layout, name: string, ofImage: Variables = {}): LedService {
+export function redirectService(layout: Layout, name: string, ofImage: Variables = {}): RedirectedService {
   const { project } = layout;
   const service = project.services[name]!;
   const collector = collectorOf(project, service);
-  if (collector !== undefined) return ledCollector(collector, name, layout);
-  const stays: Leading['stays'] = (address, isTaken) => {
+  if (collector !== undefined) return redirectedCollector(collector, name, layout);
+  const stays: RedirectOptions['stays'] = (address, isTaken) => {
     const destination = destinationOf(layout, name, address);
     return destination === 'traces' ? !isTaken : destination === 'collector' || destination === 'member';
   };
-  const leading = { receiverUrl: RECEIVER.url, stays };
-  const { variables, unset = [], notes, warnings } = leadVariables({ ...ofImage, ...variablesOf(service) }, leading);
-  const mounted = configurationFiles(project, service).map((file) => ({ ...file, ...leadText(file.text, leading) }));
+  const options = { receiverUrl: RECEIVER.url, stays };
+  const {
+    variables,
+    unset = [],
+    notes,
+    warnings,
+  } = redirectVariables({ ...ofImage, ...variablesOf(service) }, options);
+  const mounted = configurationFiles(project, service).map((file) => ({
+    ...file,
+    ...redirectText(file.text, options),
+  }));
   const prompt = (isAgent(service) ? mounted : []).flatMap((file) => {
     const isOfVmagent = file.target === vmagentFile(project, service)?.target;
     const text = isOfVmagent ? vmagentWithShortWaits(file.text) : alloyWithShortWaits(file.text);
@@ -50,14 +63,14 @@ export function leadService(layout: Layout, name: string, ofImage: Variables = {
   });
   const files = mounted.filter(({ hosts }) => hosts.length > 0);
   const words = [...(service.entrypoint ?? []), ...(service.command ?? [])];
-  const places = [...files, { where: 'its command', ...leadText(words.join('\n'), leading) }].flatMap((each) =>
+  const places = [...files, { where: 'its command', ...redirectText(words.join('\n'), options) }].flatMap((each) =>
     each.hosts.map((host) => `${host} (${each.where})`),
   );
   return {
     variables,
     unset: new Map(unset.map((each) => [each, each in ofImage])),
     files: Object.fromEntries([...files, ...prompt].map(({ target, text }) => [target, text])),
-    words: (old) => old.map((word) => leadText(word, leading).text),
+    words: (old) => old.map((word) => redirectText(word, options).text),
     notes: [
       ...notes,
       places.length > 0 && `sends its telemetry to the run instead of ${listText(places)}`,
@@ -70,7 +83,7 @@ export function leadService(layout: Layout, name: string, ofImage: Variables = {
 export function collectorInRun(collector: Collector, name: string, layout: Layout) {
   const { project, scrapes, started } = layout;
   const hosts = new Hosts(project, started);
-  return leadCollector(collector, {
+  return redirectCollector(collector, {
     receiverUrl: RECEIVER.url,
     destinationOf: (address) => destinationOf(layout, name, address),
     isScraped: (port) => scrapes.some((each) => each.service === name && each.port === port),
@@ -80,7 +93,7 @@ export function collectorInRun(collector: Collector, name: string, layout: Layou
 }
 
 /** Each file or variable that the collector reads gets the whole new configuration, so the options in its command can go. */
-function ledCollector(collector: Collector, name: string, layout: Layout): LedService {
+function redirectedCollector(collector: Collector, name: string, layout: Layout): RedirectedService {
   const service = layout.project.services[name]!;
   const { fields, notes } = collectorInRun(collector, name, layout);
   const text = stringify(fields, { aliasDuplicateObjects: false, lineWidth: 0, compat: 'yaml-1.1' });
@@ -107,23 +120,27 @@ function ledCollector(collector: Collector, name: string, layout: Layout): LedSe
  * Returns the keys that change.
  * @param write stores the text of a file under its name, and returns its path
  */
-export function changesOf(service: Service, led: LedService, write: (name: string, text: string) => string): Service {
+export function changesOf(
+  service: Service,
+  redirected: RedirectedService,
+  write: (name: string, text: string) => string,
+): Service {
   const isKept = (folder: string) => (each: { readonly source?: string; readonly target?: string }) =>
-    !(posix.resolve(folder, each.target ?? each.source!) in led.files);
-  const overlays = Object.entries(led.files).map(([target, text]) => ({
+    !(posix.resolve(folder, each.target ?? each.source!) in redirected.files);
+  const overlays = Object.entries(redirected.files).map(([target, text]) => ({
     type: 'bind',
     source: escaped(write(posix.basename(target), text)),
     target: escaped(target),
     bind: { selinux: 'z' },
   }));
-  const variables = Object.entries(led.variables).map(([name, value]) => [name, escaped(value)]);
-  const kept = Object.entries(service.environment ?? {}).filter(([name]) => !led.unset?.has(name));
+  const variables = Object.entries(redirected.variables).map(([name, value]) => [name, escaped(value)]);
+  const kept = Object.entries(service.environment ?? {}).filter(([name]) => !redirected.unset?.has(name));
   // A variable without a value removes that of the image.
-  const ofImage = [...(led.unset ?? [])].flatMap(([name, isOfImage]) => (isOfImage ? [[name, null]] : []));
+  const ofImage = [...(redirected.unset ?? [])].flatMap(([name, isOfImage]) => (isOfImage ? [[name, null]] : []));
   return {
     environment: Object.fromEntries([...kept, ...ofImage, ...variables]),
-    entrypoint: service.entrypoint && led.words(service.entrypoint),
-    command: service.command && led.words(service.command),
+    entrypoint: service.entrypoint && redirected.words(service.entrypoint),
+    command: service.command && redirected.words(service.command),
     volumes: [...(service.volumes ?? []).filter(isKept('/')), ...overlays],
     configs: service.configs?.filter(isKept('/')),
     secrets: service.secrets?.filter(isKept('/run/secrets')),

@@ -5,8 +5,8 @@ import { containersOf } from '../../../inputs/compose/members.ts';
 import type { ComposeProject, Service } from '../../../inputs/compose/project.ts';
 import { pushesMetrics } from '../../../inputs/compose/pushing.ts';
 import { mayPush, RECEIVER, receiversOf } from '../../../inputs/compose/telemetry.ts';
-import { changesOf, leadService } from './led_service.ts';
 import { lostAtHome } from './lost_at_home.ts';
+import { changesOf, redirectService } from './redirected_service.ts';
 import { waysOf } from './ways.ts';
 
 const COLLECTOR = `
@@ -33,7 +33,11 @@ function reasonsOf(layout: Layout): string {
 test('a collector is known by its configuration, and gets another in place of its config', () => {
   const layout = layoutWith({ relay, api: { image: 'api', depends_on: { relay: {} } } });
   const written: string[] = [];
-  const changes = changesOf(relay, leadService(layout, 'relay'), (name, text) => `/copy/${written.push(text)}/${name}`);
+  const changes = changesOf(
+    relay,
+    redirectService(layout, 'relay'),
+    (name, text) => `/copy/${written.push(text)}/${name}`,
+  );
   expect(changes).toMatchObject({
     command: ['/relay', '--config=/otel.yaml'],
     volumes: [{ source: '/copy/1/otel.yaml', target: '/otel.yaml' }],
@@ -53,18 +57,18 @@ test.each([
   ['https://vendor.example', RECEIVER.url],
 ])('the endpoint %s of an image becomes %s', (endpoint, after) => {
   const layout = layoutWith({ relay, unknown: { image: 'acme/gateway' }, tempo: { image: 'grafana/tempo' } });
-  const { variables } = leadService(layout, 'api', { OTEL_EXPORTER_OTLP_ENDPOINT: endpoint });
+  const { variables } = redirectService(layout, 'api', { OTEL_EXPORTER_OTLP_ENDPOINT: endpoint });
   expect(variables.OTEL_EXPORTER_OTLP_ENDPOINT).toBe(after);
 });
 
-test("an agent's addresses are led in its files and its command, or it is not started", () => {
+test("an agent's addresses are redirected in its files and its command, or it is not started", () => {
   const agent = {
     image: 'grafana/alloy',
     configs: [{ source: 'otel' }],
     command: ['-url=https://a.example/api/v1/write'],
   };
   const content = 'url = "https://b.example/api/prom/push"';
-  const { files, words, notes } = leadService(layoutWith({ agent }, content), 'agent');
+  const { files, words, notes } = redirectService(layoutWith({ agent }, content), 'agent');
   expect(files).toEqual({ '/otel': `url = "${RECEIVER.url}/api/v1/write"` });
   expect(words(agent.command)).toEqual([`-url=${RECEIVER.url}/api/v1/write`]);
   expect(notes).toEqual(['sends its telemetry to the run instead of b.example (otel) and a.example (its command)']);
@@ -135,7 +139,7 @@ test.each([
 );
 
 test('an SDK with an address only for traces gets none for its metrics, which so are lost as at home', () =>
-  expect(leadService(withJaeger(TRACES, []), 'api').variables).not.toHaveProperty('OTEL_EXPORTER_OTLP_ENDPOINT'));
+  expect(redirectService(withJaeger(TRACES, []), 'api').variables).not.toHaveProperty('OTEL_EXPORTER_OTLP_ENDPOINT'));
 
 test('a collector that is named after Jaeger may take metrics', () =>
   expect(reasonsOf(withJaeger(JAEGER, [], { jaeger: relay }))).toBe(''));

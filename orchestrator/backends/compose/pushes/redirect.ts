@@ -1,4 +1,4 @@
-/** Leads the exporters of all services of a copy to the run, and says what that changes. */
+/** Redirects the exporters of all services of a copy to the run, and says what that changes. */
 
 import { chmodSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,8 +14,8 @@ import { docker } from '../../../programs/docker.ts';
 import { copiesIn } from '../mounts/own_mounts.ts';
 import { serviceOfReplica } from '../own_copy.ts';
 import type { RunningCopy } from '../running_copy.ts';
-import { changesOf, leadService } from './led_service.ts';
 import { lostAtHome } from './lost_at_home.ts';
+import { changesOf, redirectService } from './redirected_service.ts';
 import { storeAtHome, waysOf } from './ways.ts';
 
 /**
@@ -23,10 +23,10 @@ import { storeAtHome, waysOf } from './ways.ts';
  * @param folder takes the changed files, and is removed with the copy
  * @returns for each service that may push, the interval that it has at home, and what each run on the copy records
  */
-export async function leadPushes(layout: Layout, copy: RunningCopy, folder: string, run: RunContext) {
+export async function redirectPushes(layout: Layout, copy: RunningCopy, folder: string, run: RunContext) {
   const { project, started, replaced = [] } = layout;
   const ofImages = await imageVariables(copy, started);
-  const all = started.map((name) => ({ name, ...leadService(layout, name, ofImages.get(name)) }));
+  const all = started.map((name) => ({ name, ...redirectService(layout, name, ofImages.get(name)) }));
   for (const { name, warnings } of all)
     for (const warning of warnings) run.options.emit({ type: 'warning', message: `${name} ${warning}` });
   const ways = waysOf(layout, ofImages);
@@ -48,14 +48,14 @@ export async function leadPushes(layout: Layout, copy: RunningCopy, folder: stri
   }
   const write = (name: string, text: string) => writeOverlay(folder, name, text);
   const environments: Variables[] = [];
-  for (const led of all) {
-    const service = project.services[led.name]!;
+  for (const redirected of all) {
+    const service = project.services[redirected.name]!;
     const isSdk = !isCollector(service, project);
-    if (isSdk && isBacking(service) && led.notes.length === 0) continue;
-    const environment = { ...ofImages.get(led.name), ...variablesOf(service) };
+    if (isSdk && isBacking(service) && redirected.notes.length === 0) continue;
+    const environment = { ...ofImages.get(redirected.name), ...variablesOf(service) };
     if (isSdk && !isAgent(service)) environments.push(environment);
-    for (const container of containersOf(layout).members.filter((each) => each.service === led.name))
-      copy.change(serviceOfReplica(container), (own) => changesOf(own, led, write));
+    for (const container of containersOf(layout).members.filter((each) => each.service === redirected.name))
+      copy.change(serviceOfReplica(container), (own) => changesOf(own, redirected, write));
   }
   // If nothing shows where the pushes come from, any service may push.
   const isShown = environments.some(exportsMetrics) || ofAgents.length > 0;
@@ -86,7 +86,7 @@ async function imageVariables(copy: RunningCopy, names: readonly string[]): Prom
 function writeOverlay(folder: string, name: string, text: string): string {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   mkdirSync(copiesIn(folder), { recursive: true });
-  const path = join(mkdtempSync(join(copiesIn(folder), 'led-')), name);
+  const path = join(mkdtempSync(join(copiesIn(folder), 'redirected-')), name);
   writeFileSync(path, text);
   chmodSync(path, 0o666);
   return path;
