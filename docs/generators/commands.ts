@@ -1,8 +1,10 @@
 /** docs/reference/commands.md, from the same definitions that parse the command line. */
 import { join } from 'node:path';
-import type { Command } from 'commander';
-import type { Cli } from '../../orchestrator/commands/cli/flags.ts';
+import { type Command, type Help, Option } from 'commander';
+import { BACKENDS } from '../../orchestrator/backends/list.ts';
+import { AS_JSON, type Cli, JSON_ONLY } from '../../orchestrator/commands/cli/flags.ts';
 import { createTerminal } from '../../orchestrator/commands/cli/terminal.ts';
+import { COMMANDS } from '../../orchestrator/commands/command_list.ts';
 import { createProgram } from '../../orchestrator/commands/program.ts';
 import { EXIT } from '../../orchestrator/model/exit_code.ts';
 import { code, list, page, plain, table } from './markdown.ts';
@@ -18,18 +20,29 @@ const EXIT_MEANINGS: Readonly<Record<keyof typeof EXIT, string>> = {
   SIGTERM: 'Interrupted by SIGTERM.',
 };
 
+const CHOICES_IN_SYNTAX_MAX = 6;
+
 /** An argument or a flag of a command. */
 interface Input {
-  /** `run` or `--nodes`. */
+  /** `[run]` or `--nodes`. */
   readonly name: string;
   /** Its syntax and meaning, as Markdown. */
   readonly text: string;
 }
 
+/** Flags that several commands take together. A command that has them all links to the set. */
+interface FlagSet {
+  readonly heading: string;
+  readonly inputs: readonly Input[];
+}
+
 export async function commandsPage(): Promise<string> {
   const program = await programForHelp();
-  const commands = runnableCommands(program);
+  const isBundled = (command: Command) => shortName(command).split(' ')[0]! in COMMANDS['The bundled systems:']!;
+  const commands = runnableCommands(program).filter((command) => !isBundled(command));
   const shared = sharedInputs(commands.flatMap(inputs));
+  const sets = flagSets(shared);
+  const loose = shared.filter((input) => !sets.some((set) => set.inputs.includes(input)));
   const links = commands.map((command) => `[${code(shortName(command))}](#${fullName(command).replaceAll(' ', '-')})`);
   const exitCodes = Object.entries(EXIT).map(([name, number]) => [
     String(number),
@@ -40,12 +53,14 @@ export async function commandsPage(): Promise<string> {
     links.join(', '),
     '## Exit codes',
     table(['Code', 'Meaning'], exitCodes),
-    '## Flags of every command',
-    list(inputs(program).map(({ text }) => text)),
     '## Shared arguments and flags',
-    'Each command below lists the ones it accepts.',
-    list([...shared.values()]),
-    ...commands.flatMap((command) => section(command, shared)),
+    'Every command takes the first three. Each command below names the others that it takes.',
+    listOf([...inputs(program), ...loose]),
+    ...sets.flatMap((set) => [`### ${set.heading}`, listOf(set.inputs)]),
+    ...commands.flatMap((command) => section(command, shared, sets)),
+    '## The bundled systems',
+    'These commands serve the four systems that come with Gameday. `--help` explains their flags.',
+    list(runnableCommands(program).filter(isBundled).map(synopsis)),
   ]);
 }
 
@@ -85,31 +100,60 @@ function inputs(command: Command): Input[] {
   const flags = help
     .visibleOptions(command)
     .filter(({ long }) => command.parent === null || (long !== '--help' && long !== '--verbose'))
-    .map((option) => ({
-      name: option.long!,
-      text: `${code(option.flags)}: ${plain(help.optionDescription(option))}${option.mandatory ? ' (required)' : ''}`,
-    }));
+    .map((option) => ({ name: option.long!, text: optionText(option, help) }));
   return [...positional, ...flags];
 }
 
-/** Returns, for each name, the text that most commands have for it, if at least two do. */
-function sharedInputs(all: readonly Input[]): Map<string, string> {
-  const uses = (text: string | undefined) => all.filter((input) => input.text === text).length;
-  const shared = new Map<string, string>();
-  for (const { name, text } of all) if (uses(text) > Math.max(1, uses(shared.get(name)))) shared.set(name, text);
-  return shared;
+/** Puts a short list of choices into the syntax, as in `--mode exact|scaled`. */
+function optionText(option: Option, help: Help): string {
+  const { flags, argChoices = [], mandatory } = option;
+  const meaning = help.optionDescription(Object.assign(new Option(flags), option, { argChoices: undefined }));
+  const text = `${plain(meaning === AS_JSON ? JSON_ONLY : meaning)}${mandatory ? ' (required)' : ''}`;
+  if (argChoices.length > CHOICES_IN_SYNTAX_MAX)
+    return `${code(flags)}: ${text}. One of ${argChoices.map(code).join(', ')}`;
+  return `${code(argChoices.length === 0 ? flags : flags.replace(/<.*>/, argChoices.join('|')))}: ${text}`;
 }
 
-function section(command: Command, shared: ReadonlyMap<string, string>): string[] {
-  const isShared = ({ name, text }: Input) => shared.get(name) === text;
-  const own = inputs(command).filter((input) => !isShared(input));
-  const names = inputs(command)
-    .filter(isShared)
+/** Returns, for each name, the meaning that most commands give it, if at least two do. */
+function sharedInputs(all: readonly Input[]): Input[] {
+  const uses = (text: string | undefined) => all.filter((input) => input.text === text).length;
+  const shared = new Map<string, Input>();
+  for (const input of all)
+    if (uses(input.text) > Math.max(1, uses(shared.get(input.name)?.text))) shared.set(input.name, input);
+  return [...shared.values()];
+}
+
+function takes(command: Command, input: Input): boolean {
+  return inputs(command).some(({ text }) => text === input.text);
+}
+
+/** Returns the flags of each backend that has several. */
+function flagSets(shared: readonly Input[]): FlagSet[] {
+  return BACKENDS.map(({ name, flags }) => ({
+    heading: `${name[0]!.toUpperCase()}${name.slice(1)} flags`,
+    inputs: shared.filter((input) => flags?.options().some(({ long }) => long === input.name)),
+  })).filter((set) => set.inputs.length > 1);
+}
+
+function section(command: Command, shared: readonly Input[], allSets: readonly FlagSet[]): string[] {
+  const sets = allSets.filter((set) => set.inputs.every((input) => takes(command, input)));
+  const names = shared
+    .filter((input) => takes(command, input) && !sets.some((set) => set.inputs.includes(input)))
     .map(({ name }) => code(name));
+  const links = sets.map(({ heading }) => `[${heading}](#${heading.toLowerCase().replaceAll(' ', '-')})`);
+  const others = [...names, ...links].join(', ');
   return [
     `## ${fullName(command)}`,
-    `${plain(command.description())}.`,
-    list(own.map(({ text }) => text)),
-    names.length === 0 ? '' : `[Shared](#shared-arguments-and-flags): ${names.join(', ')}`,
+    `${plain(command.description())}.${others && ` Takes ${others}.`}`,
+    listOf(inputs(command).filter((input) => !shared.some(({ text }) => text === input.text))),
   ];
+}
+
+function synopsis(command: Command): string {
+  const names = inputs(command).map(({ name }) => code(name));
+  return `${code(fullName(command))}: ${plain(command.description())}. Takes ${names.join(', ')}.`;
+}
+
+function listOf(all: readonly Input[]): string {
+  return list(all.map(({ text }) => text));
 }

@@ -58,11 +58,14 @@ test.each([
 
 test('json.md names every document, and every command that takes --json', () => {
   const page = readFileSync(join(import.meta.dirname, '../reference/json.md'), 'utf8');
-  const sections = readFileSync(join(import.meta.dirname, '../reference/commands.md'), 'utf8').split(/^#+ gameday /m);
+  // A command has a heading, or one line in the list of the bundled systems.
+  const sections = readFileSync(join(import.meta.dirname, '../reference/commands.md'), 'utf8').split(
+    /^(?:#+ |- `)gameday /m,
+  );
   const commands = sections
     .slice(1)
     .filter((section) => section.includes('`--json`'))
-    .map((section) => section.split('\n')[0]);
+    .map((section) => section.split(/[\n`]/)[0]);
   expect(commands).toContain('bombarder cluster start');
   const rows = page
     .split('\n')

@@ -18,9 +18,8 @@ const HEADINGS: Readonly<Record<string, string>> = {
   files: 'Files',
 };
 
-const INTRODUCTION = `Every field of \`system.ts\`, as your editor shows it. [Describe a system](systems.md) has examples.
-
-An invalid manifest gives exit code 2. A node that does not start or cannot be scraped gives 4.`;
+const INTRODUCTION =
+  'Every field of `system.ts`. A linked field has more on another page, and [Describe a system](systems.md) has examples.';
 
 export function manifestPage(): string {
   const fields = manifestFields();
@@ -45,9 +44,9 @@ function row(field: Field): string[] {
     summary,
     field.default && `Default: ${field.default}.`,
     further.length > 0 && `[Notes](#${path.toLowerCase().replaceAll('.', '')})`,
-    see && `[Details](${posix.relative('docs/reference', see)})`,
   ];
-  return [code(path), type, meaning.filter(Boolean).join(' ').replaceAll('\n', ' ')];
+  const name = see === undefined ? code(path) : `[${code(path)}](${posix.relative('docs/reference', see)})`;
+  return [name, type, meaning.filter(Boolean).join(' ').replaceAll('\n', ' ')];
 }
 
 function notes(field: Field): string[] {

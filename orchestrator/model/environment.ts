@@ -46,14 +46,13 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['GAMEDAY_MIRROR'],
     group: 'tools',
-    meaning: 'The base URL of a mirror of `https://github.com`, for downloading tools.',
+    meaning: 'A mirror of `https://github.com`, for downloading tools.',
     help: { page: 'gameday', lines: ['Mirror of https://github.com to download tools from'] },
   },
   {
     names: ['GAMEDAY_K6'],
     group: 'tools',
-    meaning:
-      'The k6 binary to use, instead of one from the `PATH` or the cache. If it is not the tested version and fails the self-test, the command exits.',
+    meaning: 'The k6 binary to use, instead of one from the `PATH` or the cache.',
     help: { page: 'gameday', lines: ['k6 binary to use; also GAMEDAY_PROMETHEUS and others,', 'see "gameday doctor"'] },
   },
   {
@@ -83,18 +82,17 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['GAMEDAY_GRAFANA'],
     group: 'tools',
-    meaning:
-      'The Grafana binary for `--observe` and `gameday open`. With `off`, Grafana is neither downloaded nor started.',
+    meaning: 'The Grafana binary to use, or `off` for none.',
   },
   {
     names: ['GAMEDAY_GRAFANA_MIRROR'],
     group: 'tools',
-    meaning: 'The base URL of a mirror of `https://dl.grafana.com`, from which Grafana is downloaded.',
+    meaning: 'A mirror of `https://dl.grafana.com`.',
   },
   {
     names: ['GAMEDAY_HELM_MIRROR', 'GAMEDAY_KUBECTL_MIRROR'],
     group: 'tools',
-    meaning: 'The same for `https://get.helm.sh` and `https://dl.k8s.io`, from which Helm and kubectl are downloaded.',
+    meaning: 'Mirrors of `https://get.helm.sh` and `https://dl.k8s.io`.',
   },
   {
     names: ['GRAFANA_HOME'],
@@ -104,7 +102,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['CI'],
     group: 'tools',
-    meaning: 'If set, as in GitHub Actions and GitLab, Grafana is not downloaded.',
+    meaning: 'If set, Grafana is not downloaded.',
   },
   {
     names: ['XDG_CACHE_HOME'],
@@ -138,8 +136,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['NODE_EXTRA_CA_CERTS'],
     group: 'commands',
-    meaning:
-      'A file with your own CA certificates. Gameday, k6 and Prometheus trust them. k6 and Prometheus also trust those in `SSL_CERT_FILE`.',
+    meaning: 'A file of CA certificates for Gameday, k6 and Prometheus. The last two also read `SSL_CERT_FILE`.',
   },
   {
     names: ['NODE_USE_ENV_PROXY'],
@@ -149,8 +146,7 @@ export const VARIABLES: readonly Variable[] = [
   {
     names: ['OTEL_EXPORTER_OTLP_ENDPOINT', 'OTEL_EXPORTER_OTLP_TRACES_ENDPOINT'],
     group: 'commands',
-    meaning:
-      "Your own OTLP/HTTP collector, for a system with `exporters: 'keep'`, such as Gameday's four. Its nodes send their spans there, and the run does not store them. The nodes of other systems send to the run instead.",
+    meaning: "Your own OTLP/HTTP collector, for a system with `exporters: 'keep'`. The run then stores no spans.",
   },
   {
     names: ['GOGC', 'GOMEMLIMIT'],
@@ -166,7 +162,7 @@ export const VARIABLES: readonly Variable[] = [
     names: ['K6_*'],
     group: 'commands',
     meaning:
-      "Connection and extension settings are passed to k6, such as `K6_INSECURE_SKIP_TLS_VERIFY` and `K6_DNS`. All others are ignored, since they could replace the scenario's load.",
+      "Connection and extension settings, such as `K6_DNS`, are passed to k6. Others could replace the scenario's load, and are ignored.",
   },
   {
     names: ['STRESS_TEST_DATA'],
@@ -247,7 +243,7 @@ export const VARIABLES: readonly Variable[] = [
   },
   {
     names: ['GAMEDAY_SEAL'],
-    group: 'deployment',
+    group: 'internal',
     meaning: "The runner's pod: the names that its DNS server answers. A run sets it.",
   },
   {

@@ -153,7 +153,7 @@ function fieldPaths(schema: Schema, path = ''): string[] {
 
 test('the reference has every field, no other, and says which are required', () => {
   const text = readFileSync(join(root, 'docs/reference/manifest.md'), 'utf8');
-  const rows = [...text.matchAll(/^\| `([\w.]+)` \| ([^|]+) \| (\*\*Required)?/gm)];
+  const rows = [...text.matchAll(/^\| \[?`([\w.]+)`\S* \| ([^|]+) \| (\*\*Required)?/gm)];
   // The type of a small object names its fields, as in `{ default, min, max }`.
   const inside = (type: string) => /\{.*\}/.exec(type)?.[0].match(/\w+/g) ?? [];
   const paths = rows.flatMap(([, name, type]) => [name, ...inside(type!).map((field) => `${name}.${field}`)]);
