@@ -3,22 +3,26 @@
 import type { NodeFaults } from '../../api/system.ts';
 import { listText } from '../../basics/list_text.ts';
 import { BACKENDS } from '../../orchestrator/backends/list.ts';
-import { FEATURES, type Feature, type Place, whyNot, whyNotInjected } from '../../orchestrator/model/capabilities.ts';
+import {
+  FEATURES,
+  type Feature,
+  type Place,
+  supports,
+  whyNot,
+  whyNotInjected,
+} from '../../orchestrator/model/capabilities.ts';
 import { FAULT_KINDS, FAULTS, type FaultFamily, type FaultKind } from '../../orchestrator/model/fault_kinds.ts';
 import type { Backend } from '../../orchestrator/run/backend.ts';
 import { code, list, page, table } from './markdown.ts';
 
 export function backendsPage(): string {
-  const reasons: string[] = [];
+  // A backend without load has none of the features and faults.
+  const columns = BACKENDS.filter((backend) => supports(backend, 'load'));
+  const names = columns.map(({ name }) => code(name));
   const row = (label: string, whyNotOn: (place: Place) => string | undefined) => [
     label,
-    ...BACKENDS.map(whyNotOn).map((reason) => {
-      if (reason === undefined) return 'yes';
-      if (!reasons.includes(reason)) reasons.push(reason);
-      return `no (${reasons.indexOf(reason) + 1})`;
-    }),
+    ...columns.map((place) => (whyNotOn(place) === undefined ? 'yes' : 'no')),
   ];
-  const names = BACKENDS.map(({ name }) => code(name));
   const features = Object.entries(FEATURES).map(([feature, [label]]) =>
     row(label, (place) => whyNot(place, feature as Feature)),
   );
@@ -32,18 +36,22 @@ export function backendsPage(): string {
     ];
   });
   return page('Backends', 'orchestrator/backends/', [
-    'A backend decides where the nodes run. `run`, `start`, `check` and `drill` take `--backend`.',
+    'A backend decides where the nodes run. Choose one with `--backend`.',
     list(BACKENDS.map(describeBackend)),
-    "By default, a manifest with `compose` and without `start` runs on `compose`. Otherwise a scenario with a `simulator` section runs on `simulator`, a system without `start` on `elsewhere`, and everything else on `processes`. Another backend's flags are refused.",
-    '`gameday check --backend NAME` rejects a scenario that needs an unsupported feature or fault, as a run does. Numbers refer to [the reasons](#reasons).',
+    'By default, a manifest with `compose` and without `start` runs on `compose`. Otherwise a scenario with a `simulator` section runs on `simulator`, a system without `start` on `elsewhere`, and everything else on `processes`.',
+    'If a scenario needs something that its backend lacks, `gameday check` says why, and what to use instead.',
     '## Features',
     table(['Feature', ...names], features),
     '## Faults',
-    "The manifest must [support the fault](faults.md), too, and on `elsewhere` have its hooks. A backend that generates no load skips the scenario's faults.",
-    table(['Fault', ...names], faults),
-    '## Reasons',
-    reasons.map((reason, index) => `${index + 1}. ${reason[0]!.toUpperCase()}${reason.slice(1)}.`).join('\n'),
+    'The manifest must [support the fault](faults.md), too, and on `elsewhere` have its hooks.',
+    table(['Fault', ...names], joinEqualRows(faults)),
   ]);
+}
+
+/** Makes one row of those that differ only in their label. */
+function joinEqualRows(rows: readonly string[][]): string[][] {
+  const groups = Map.groupBy(rows, ([, ...cells]) => cells.join());
+  return [...groups.values()].map((equal) => [equal.map(([label]) => label).join(', '), ...equal[0]!.slice(1)]);
 }
 
 function describeBackend({ name, description, flags }: Backend): string {
