@@ -320,7 +320,7 @@ const TABLE = {
   http: {
     ...MEMBER_FAULT,
     description:
-      'Answers the HTTP and gRPC calls to the target with `status` and `headers`, or `as` says: `hang`, `slow-body`, `truncated-body` or `reset`. `probability` and `path` pick the calls.',
+      'Answers the HTTP and gRPC calls to the target with `status` and `headers`. Or `as` breaks the answer: `hang`, `slow-body`, `truncated-body` or `reset`. `probability` and `path` pick the calls.',
     takes: ['status', 'headers', 'as', 'delay', 'probability', 'path'],
     needsOneOf: ['status', 'as'],
     valuesOfAs: () => BROKEN_ANSWERS,

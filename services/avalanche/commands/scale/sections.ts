@@ -28,10 +28,10 @@ const PUBLISHED = [
 
 /** Peak and p95 as docs/reference/performance.md has them. */
 const BESIDE_COMETBFT = [
-  ['QR-Avalanche, confirmed', '337/s', '81 ms'],
-  ['QR-Avalanche, final', '257/s', '734 ms'],
-  ['CometBFT 0.40, validators with ML-DSA-65', '255/s', '139 ms'],
-  ['CometBFT 0.40, validators with Ed25519', '366/s', '109 ms'],
+  ['QR-Avalanche, confirmed', '611/s', '17 ms'],
+  ['QR-Avalanche, final', '553/s', '126 ms'],
+  ['CometBFT 0.40, validators with ML-DSA-65', '296/s', '85 ms'],
+  ['CometBFT 0.40, validators with Ed25519', '304/s', '63 ms'],
 ];
 
 const count = (value: number) => formatValue(Math.round(value), 'none');
