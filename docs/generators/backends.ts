@@ -101,7 +101,7 @@ function faultRow(kind: FaultKind): string[] {
     code(kind),
     alsoNeeds === undefined ? description : `${description} The manifest also needs ${code(alsoNeeds)}.`,
     takesGroups
-      ? `${parameters}; the target may be groups, or with \`compose\` [two services](network-faults.md#between-containers)`
+      ? `${parameters}; the target may be groups, or [two services](network-faults.md#between-containers)`
       : parameters,
   ];
 }
