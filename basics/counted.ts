@@ -6,5 +6,5 @@ export function counted(count: number, noun: string, plural = `${noun}s`): strin
 /** Formats a count with separators for thousands: `2,000`. */
 export function grouped(count: number): string {
   // The first call of `toLocaleString` loads the locale's data, which noticeably slows a short command.
-  return Number.isInteger(count) && Math.abs(count) < 1000 ? String(count) : count.toLocaleString('en');
+  return Number.isSafeInteger(count) ? String(count).replace(/\B(?=(\d{3})+$)/g, ',') : count.toLocaleString('en');
 }

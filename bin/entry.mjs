@@ -22,12 +22,18 @@ export function refuse(message) {
   process.exit(COULD_NOT_RUN);
 }
 
+/** Orders versions by their major and minor numbers. `localeCompare` could, but it first loads the locale's data. */
+function rankOf(version) {
+  const [major, minor] = version.split('.').map(Number);
+  return major * 10_000 + minor;
+}
+
 /** Ends with what to do where Gameday does not run at all. */
 export function refuseUnsupported() {
   if (process.platform === 'win32') {
     refuse('Gameday does not run on native Windows: install WSL2 (https://aka.ms/wsl) and run it there.');
   }
-  if (process.versions.node.localeCompare(OLDEST_NODE, 'en', { numeric: true }) < 0) {
+  if (rankOf(process.versions.node) < rankOf(OLDEST_NODE)) {
     refuse(
       `Gameday needs Node ${OLDEST_NODE} or later, and this is ${process.versions.node}: ` +
         'install a current version from https://nodejs.org.',
@@ -67,7 +73,7 @@ export async function completeClone() {
 async function importEntry(entry) {
   // Programs need not be stripped of their types and compiled at each start: that is half of the time of a short command.
   module.enableCompileCache(join(root, 'node_modules/.cache/node'));
-  if (!isCompiled) resolveSourceDirectly();
+  resolveOwnModulesDirectly();
   try {
     await import(pathToFileURL(join(root, entry)).href);
   } catch (error) {
@@ -79,13 +85,15 @@ async function importEntry(entry) {
   }
 }
 
-/** Node asks the file system several times for each import, which is a third of the start. The source needs none of that. */
-function resolveSourceDirectly() {
-  const source = pathToFileURL(join(root, 'orchestrator/')).href;
+/** Node asks the file system several times for each import, which is a third of the start. Our own modules need none of that. */
+function resolveOwnModulesDirectly() {
+  const folders = ['orchestrator/', 'checkers/', 'basics/'].map((folder) => pathToFileURL(join(root, folder)).href);
+  const [relative, format] = isCompiled ? [/^\.\.?\/.*\.js$/, 'module'] : [/^\.\.?\/.*\.ts$/, 'module-typescript'];
   module.registerHooks({
     resolve(specifier, context, next) {
-      if (!context.parentURL?.startsWith(source) || !/^\.\.?\/.*\.ts$/.test(specifier)) return next(specifier, context);
-      return { url: new URL(specifier, context.parentURL).href, format: 'module-typescript', shortCircuit: true };
+      const isOwn = relative.test(specifier) && folders.some((folder) => context.parentURL?.startsWith(folder));
+      if (!isOwn) return next(specifier, context);
+      return { url: new URL(specifier, context.parentURL).href, format, shortCircuit: true };
     },
   });
 }
