@@ -3,6 +3,7 @@
  * is bounded.
  */
 import { NO_SHORTAGE, type Shortage } from './open_operations.ts';
+import { zeroedInt32s } from './zeroed.ts';
 
 const WORDS_MIN = 1 << 8;
 /** The hash table has one bucket for this many words of records. */
@@ -19,9 +20,9 @@ export class DeadEnds {
    * The records begin at position 1. Each holds the next record of its bucket, the configuration, the length of the
    * shortage, and the shortage.
    */
-  #records = new Int32Array(0);
+  #records: Int32Array = new Int32Array(0);
   #used = 1;
-  #buckets = new Int32Array(0);
+  #buckets: Int32Array = new Int32Array(0);
 
   constructor(width: number, bytesMax: number) {
     this.#width = width;
@@ -79,10 +80,10 @@ export class DeadEnds {
   }
 
   #grow(wordsMin: number): void {
-    const records = new Int32Array(Math.min(this.#wordsMax, Math.max(WORDS_MIN, wordsMin * 2)));
+    const records = zeroedInt32s(Math.min(this.#wordsMax, Math.max(WORDS_MIN, wordsMin * 2)));
     records.set(this.#records);
     this.#records = records;
-    this.#buckets = new Int32Array(2 ** Math.ceil(Math.log2(1 + records.length / WORDS_PER_BUCKET)));
+    this.#buckets = zeroedInt32s(2 ** Math.ceil(Math.log2(1 + records.length / WORDS_PER_BUCKET)));
     for (let record = 1; record < this.#used; record += this.#width + 2 + records[record + this.#width + 1]!)
       this.#link(record);
   }

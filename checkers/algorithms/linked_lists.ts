@@ -1,3 +1,5 @@
+import { zeroedInt32s } from './zeroed.ts';
+
 /** Lists of the numbers below `count`, each in at most one list. Removals are undone in reverse order: Knuth's dancing links. */
 export class LinkedLists {
   readonly #count: number;
@@ -7,8 +9,8 @@ export class LinkedLists {
 
   constructor(count: number, lists: number) {
     this.#count = count;
-    this.#next = new Int32Array(count + lists);
-    this.#previous = new Int32Array(count + lists);
+    this.#next = zeroedInt32s(count + lists);
+    this.#previous = zeroedInt32s(count + lists);
     for (let head = count; head < count + lists; head++) {
       this.#next[head] = head;
       this.#previous[head] = head;

@@ -1,4 +1,5 @@
 /** Sorts and groups rows. They are nearly sorted already, since a history's file lists operations by their end. */
+import { zeroedInt32s } from './zeroed.ts';
 
 /**
  * Sorts the first `count` numbers stably by their entries in `by`. It uses insertion sort while the numbers are near
@@ -44,7 +45,7 @@ export function groupByKey(keys: Int32Array, keyCount: number): RowsByKey {
 
 /** Returns the indices of `times`, from that of the earliest to that of the latest. */
 export function ascending(times: Float64Array): Int32Array {
-  const indices = new Int32Array(times.length);
+  const indices = zeroedInt32s(times.length);
   for (let index = 0; index < indices.length; index++) indices[index] = index;
   sortBy(indices, indices.length, times);
   return indices;

@@ -15,6 +15,7 @@ import {
   UNKNOWN,
 } from '../history/history.ts';
 import { ascending } from './order.ts';
+import { zeroedFloat64s, zeroedInt32s } from './zeroed.ts';
 
 /** The state of an absent register. */
 export const NOTHING = 0;
@@ -63,10 +64,10 @@ export class Translator {
   /** Returns one transition for each row, in their order. */
   translate(rows: ArrayLike<number>): Transitions {
     const { length } = rows;
-    const guards = new Int32Array(length);
-    const effects = new Int32Array(length);
-    const starts = new Float64Array(length);
-    const ends = new Float64Array(length);
+    const guards = zeroedInt32s(length);
+    const effects = zeroedInt32s(length);
+    const starts = zeroedFloat64s(length);
+    const ends = zeroedFloat64s(length);
     for (let index = 0; index < length; index++) guards[index] = this.#guardOf(rows[index]!);
     for (let index = 0; index < length; index++) {
       const row = rows[index]!;

@@ -18,6 +18,7 @@ import { LinkedLists } from './linked_lists.ts';
 import { type Detours, joined, NO_SHORTAGE, NOT_YET, OpenOperations, type Shortage } from './open_operations.ts';
 import { ascending } from './order.ts';
 import { ANYTHING, holds, KEEP, OPEN, type Transitions } from './transitions.ts';
+import { zeroedFloat64s, zeroedInt32s } from './zeroed.ts';
 
 export interface WalkOptions {
   /** The state before the first operation. */
@@ -57,7 +58,7 @@ export class Walk {
   readonly #lanes: Int32Array;
   /** The remaining operations, as a list in the order of their starts. */
   readonly #remaining: LinkedLists;
-  readonly #isTaken: Uint8Array;
+  readonly #isTaken: Int32Array;
   /**
    * For each state: the remaining operations that need it, ordered by end, and those that produce it, ordered by start.
    */
@@ -82,14 +83,14 @@ export class Walk {
     let count = byEnd.length;
     while (count > 0 && transitions.ends[byEnd[count - 1]!] === OPEN) count--;
     this.#count = count;
-    this.#guards = new Int32Array(count);
-    this.#effects = new Int32Array(count);
-    this.#starts = new Float64Array(count + 1);
-    this.#ends = new Float64Array(count + 1);
-    this.#lanes = new Int32Array(count);
+    this.#guards = zeroedInt32s(count);
+    this.#effects = zeroedInt32s(count);
+    this.#starts = zeroedFloat64s(count + 1);
+    this.#ends = zeroedFloat64s(count + 1);
+    this.#lanes = zeroedInt32s(count);
     this.#remaining = new LinkedLists(count, 1);
-    this.#isTaken = new Uint8Array(count + 1);
-    this.#path = new Int32Array(count);
+    this.#isTaken = zeroedInt32s(count + 1);
+    this.#path = zeroedInt32s(count);
     this.#dependents = new LinkedLists(count, transitions.stateCount);
     this.#sources = new LinkedLists(count, transitions.stateCount);
     this.#open = new OpenOperations(transitions, isLenient);

@@ -130,6 +130,8 @@ export class Zones {
     this.#m = new Float64Array(keyCount).fill(INFINITY);
     this.#absentEnd = new Float64Array(keyCount).fill(INFINITY);
     this.#gather();
+    // So it is in most of Jepsen's tests, which write a few values again and again.
+    if (this.verdicts.every((verdict) => verdict === UNDECIDED)) return;
     if (columns.kinds.includes(COMPARE_AND_SET)) this.#heads = this.#joinChains();
     this.#gatherAbsences();
     this.#order();

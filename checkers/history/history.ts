@@ -135,10 +135,15 @@ export class HistoryBuilder {
   /** Rows of creates without a key. */
   readonly #keyless: number[] = [];
 
+  /** @param rows how many operations are expected; more can be added */
+  constructor(rows = 0) {
+    if (rows > this.#kinds.length) this.#grow(rows);
+  }
+
   add(operation: Operation): void {
     const problem = whyInvalid(operation);
     if (problem !== undefined) throw new RangeError(problem);
-    if (this.#length === this.#kinds.length) this.#grow();
+    if (this.#length === this.#kinds.length) this.#grow(2 * this.#length);
     const row = this.#length++;
     const { key, value, expected, steps } = operation;
     this.#kinds[row] = KIND_NUMBERS.get(operation.operation)!;
@@ -219,8 +224,7 @@ export class HistoryBuilder {
     }
   }
 
-  #grow(): void {
-    const size = this.#kinds.length * 2;
+  #grow(size: number): void {
     this.#kinds = grown(new Uint8Array(size), this.#kinds);
     this.#outcomes = grown(new Uint8Array(size), this.#outcomes);
     this.#keys = grown(new Int32Array(size), this.#keys);

@@ -69,7 +69,8 @@ async function judgeRecording(
   if (calls.length === 0) return unjudged('unknown', withoutOperations(recording, cut));
   const model = settings.model ?? inferredModel(calls, settings);
   if (model === undefined) return unjudged(null, whyNoModel(calls));
-  const isKnown = (call: Call) => MODELS[model].functions.includes(functionOf(call));
+  const { functions } = MODELS[model];
+  const isKnown = (call: Call) => functions.includes(functionOf(call));
   const foreign = calls.filter((call) => !isKnown(call));
   const known = foreign.length === 0 ? calls : calls.filter(isKnown);
   const mistake = whyLacking(model, calls, foreign) ?? whyWrongModel(model, known, foreign, settings);

@@ -118,8 +118,8 @@ class Translation {
   }
 
   history() {
-    const builder = new HistoryBuilder();
     const { calls } = this.#input;
+    const builder = new HistoryBuilder(calls.length);
     if (!this.#isNilAbsent)
       for (const key of new Set(calls.map((call) => call.key))) builder.add(this.#firstWrite(key));
     for (let node = 0; node < calls.length; node++)

@@ -145,15 +145,21 @@ export class EdnReader {
 
   /** Takes a passage if it comes next, and returns whether it does. */
   takeAgain({ from, length, lines }: Passage): boolean {
-    const view = this.#view;
     const at = this.#at;
-    if (at + length > this.#end) return false;
-    let same = 0;
-    while (same + 4 <= length && view.getInt32(from + same, true) === view.getInt32(at + same, true)) same += 4;
-    while (same < length && view.getUint8(from + same) === view.getUint8(at + same)) same++;
-    if (same < length) return false;
+    if (at + length > this.#end || !this.#isSame(from, at, length)) return false;
     this.#at = at + length;
     this.#line += lines;
+    return true;
+  }
+
+  /** Compares the bytes at two positions, four at a time. The last four may overlap those before them. */
+  #isSame(one: number, other: number, length: number): boolean {
+    const view = this.#view;
+    const last = length - 4;
+    for (let at = 0; at < last; at += 4)
+      if (view.getInt32(one + at, true) !== view.getInt32(other + at, true)) return false;
+    if (last >= 0) return view.getInt32(one + last, true) === view.getInt32(other + last, true);
+    for (let at = 0; at < length; at++) if (view.getUint8(one + at) !== view.getUint8(other + at)) return false;
     return true;
   }
 
@@ -333,7 +339,8 @@ export class EdnReader {
   readMagnitude(): number {
     const bytes = this.#bytes;
     const end = this.#end;
-    let number = 0;
+    // With a float from the start, V8 need not compile the reader again at the first time that has over 31 bits.
+    let number = -0;
     let at = this.#at;
     for (; at < end; at++) {
       const digit = bytes[at]! - ZERO;
@@ -391,11 +398,7 @@ export class EdnReader {
     const last = bytes[to - 1]! * 7919 + bytes[Math.max(to - 2, from)]! * 541;
     const slot = (last + bytes[from + (length >> 1)]! * 31 + length * 1021) & (ATOMS_CACHED - 1);
     const earlier = this.#atomPlaces[2 * slot]!;
-    if (this.#atomPlaces[2 * slot + 1] === length) {
-      let same = 0;
-      while (same < length && bytes[earlier + same] === bytes[from + same]) same++;
-      if (same === length) return this.#atoms[slot]!;
-    }
+    if (this.#atomPlaces[2 * slot + 1] === length && this.#isSame(earlier, from, length)) return this.#atoms[slot]!;
     const text = bytes.toString('utf8', from, to);
     const atom = bytes[from] === QUOTE ? text : interned(text);
     this.#atoms[slot] = atom;

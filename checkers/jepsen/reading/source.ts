@@ -3,7 +3,6 @@
 import { createReadStream, existsSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { constants, gunzipSync } from 'node:zlib';
-import { asUtf8 } from '../../../basics/text_encoding.ts';
 import { type Input, type Judgement, unjudged } from '../judge.ts';
 
 /** The path of a file or of a folder in Jepsen's store, or a stream of bytes. */
@@ -19,6 +18,8 @@ const STORE_FILES = ['history.edn', 'history.json', 'history.txt', 'jepsen.log']
 /** Node cannot read a larger file at once. */
 const FILE_BYTES_MAX = 2 ** 31 - 1;
 const HEAD_BYTES = 512;
+/** The first byte of each. */
+const BYTE_ORDER_MARKS = [0xef, 0xfe, 0xff];
 const NEWLINE = 0x0a;
 const RETURN = 0x0d;
 
@@ -32,7 +33,7 @@ export async function readInput(source: Source, memoryBytes: number): Promise<In
     const isPacked = bytes?.[0] === 0x1f && bytes[1] === 0x8b;
     const input = isPacked ? unpacked(bytes, bytesMax) : bytes && { bytes, isCutOff: false };
     if (input === undefined) return tooLarge(bytesMax);
-    const text = withNewlines(asUtf8(input.bytes));
+    const text = withNewlines(await decoded(input.bytes));
     if (text.subarray(0, HEAD_BYTES).includes(0))
       return unjudged(null, 'the file is not text: pass the history.edn that Jepsen writes beside its binary files');
     return { ...input, bytes: text };
@@ -86,6 +87,12 @@ function unpacked(packed: Buffer, maxOutputLength: number): Input | undefined {
     }
   };
   return unpack(false);
+}
+
+/** Returns the text in UTF-8. The decoders take longer to load than a short history to check, and few files need them. */
+async function decoded(bytes: Buffer): Promise<Buffer> {
+  if (!BYTE_ORDER_MARKS.includes(bytes[0]!)) return bytes;
+  return (await import('../../../basics/text_encoding.ts')).asUtf8(bytes);
 }
 
 /** Turns carriage returns into newlines, if the text has none. */
