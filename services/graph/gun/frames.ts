@@ -7,7 +7,13 @@ import { hash } from 'node:crypto';
 import { isRecord } from '../core/operation.ts';
 
 /** A message of GUN: https://gun.eco/docs/DAM. */
-export type Frame = Readonly<Record<string, unknown>>;
+export interface Frame {
+  readonly '#': string;
+  readonly put: Graph;
+}
+
+/** One text, under its soul. */
+type Graph = Readonly<Record<string, { readonly _: object; readonly text: string }>>;
 
 export interface Frames {
   readonly admitted: readonly Frame[];
@@ -29,11 +35,15 @@ function soulOf(text: string): string {
 }
 
 /** A text as a piece of GUN's graph. */
-export function graphOf(text: string, soul = soulOf(text)): Readonly<Record<string, object>> {
+export function graphOf(text: string, soul = soulOf(text)): Graph {
   // Without a prototype V8 keeps it as a table. For a literal it would make a hidden class for each soul.
-  const graph: Record<string, object> = Object.create(null);
+  const graph: Record<string, Graph[string]> = Object.create(null);
   graph[soul] = { _: { '#': soul, '>': { text: STATE } }, text };
   return graph;
+}
+
+export function textOf({ put }: Frame): string {
+  return Object.values(put)[0]!.text;
 }
 
 /** One message, or several in an array. */

@@ -52,6 +52,15 @@ test.each([1, 2, 3])('among %i peers a message is heard once, and passed on once
   expect(sockets.map(({ puts }) => puts)).toEqual(sockets.map((_, place) => (place === 0 ? [] : [graphOf('a text')])));
 });
 
+test('a message on the wire is as GUN writes it, and one that comes back is not heard', () => {
+  const { mesh, heard, sockets } = meshOf(1);
+  mesh.send('a text');
+  const [raw] = sockets[0]!.sent;
+  expect(JSON.parse(raw!)).toEqual({ '#': expect.stringMatching(/^\w{9}$/), put: graphOf('a text') });
+  sockets[0]!.emit('message', raw);
+  expect(heard).toEqual([]);
+});
+
 test('an id is known for nine seconds at least, and forgotten after eighteen of other messages', () => {
   let nowMs = 0;
   jest.spyOn(performance, 'now').mockImplementation(() => nowMs);

@@ -5,7 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import Gun from 'gun/gun.js';
 import { WebSocket } from 'ws';
-import { graphOf, readFrames } from './frames.ts';
+import { type Frame, graphOf, readFrames, textOf } from './frames.ts';
 
 /** A slow peer is disconnected when more bytes than this wait for it. It asks for what it missed when it is back. */
 const WAITING_BYTES_MAX = 16 * 1024 * 1024;
@@ -13,32 +13,22 @@ const OPEN_BATCH = '[';
 /** The id of a message is remembered for at least this long, as in GUN. */
 const GENERATION_MS = 9000;
 
+/** What the mesh needs of an instance of GUN. */
 interface GunRoot {
-  dup: SeenIds;
-  /** GUN's in-memory records, by soul. */
-  readonly graph: Record<string, unknown>;
-  on(event: 'out', message: object): void;
-  on(event: 'out', listen: (message: GunMessage) => void): void;
-  on(event: 'put', listen: (this: { readonly to: { next(put: GunPut): void } }, put: GunPut) => void): void;
+  readonly opt: { readonly peers: object };
+  readonly dup: object;
+  readonly on: unknown;
 }
 interface GunMesh {
   hi(peer: Peer): void;
   bye(peer: Peer): void;
-  hear(frame: object, peer: Peer): void;
-  say(message: object): void;
+  say(message: Partial<Frame> & { readonly _: Notes }): void;
   /** Number of peers. */
   readonly near: number;
 }
-interface GunMessage {
-  /** `via` is the peer that it came from. */
-  readonly _: { readonly via?: Peer };
-}
-interface GunPut {
-  readonly put: { readonly '#': string; readonly ':': unknown };
-}
 
 export const gun = Gun as unknown as {
-  (options: object): { readonly _: GunRoot };
+  readonly on: unknown;
   Mesh(root: GunRoot): GunMesh;
 };
 
@@ -53,37 +43,17 @@ export interface MeshOptions {
  * GUN's mesh in this process. A text that is sent reaches every peer of every peer once, and is not kept.
  */
 export class Mesh {
-  readonly #root: GunRoot;
-  readonly #mesh: GunMesh;
+  readonly #seen = new SeenIds();
+  /** A whole instance of GUN would merge each text into its graph, and there is never anything to merge. */
+  readonly #mesh = gun.Mesh({ opt: { peers: {} }, dup: this.#seen, on: gun.on });
   readonly #options: MeshOptions;
-  #isSending = false;
 
   constructor(options: MeshOptions) {
     this.#options = options;
-    // Without WebSocket GUN makes no connections, and no mesh: that is made here, after its `dup` is replaced.
-    const root = gun({ WebSocket: false, localStorage: false, peers: {} })._;
-    root.dup = new SeenIds();
-    this.#root = root;
-    this.#mesh = gun.Mesh(root);
-    root.on('out', (message: GunMessage) => {
-      // GUN would write the message as JSON before it finds that the only peer is the one that sent it.
-      if (message._.via === undefined || this.#mesh.near > 1) this.#mesh.say(message);
-    });
-    const heard = (text: unknown) => {
-      if (!this.#isSending && typeof text === 'string') options.onText(text);
-    };
-    root.on('put', function (message) {
-      this.to.next(message);
-      delete root.graph[message.put['#']];
-      heard(message.put[':']);
-    });
   }
 
   send(text: string): void {
-    // GUN calls listeners for local writes, too, synchronously.
-    this.#isSending = true;
-    this.#root.on('out', { put: graphOf(text) });
-    this.#isSending = false;
+    this.#mesh.say({ put: graphOf(text), _: new Notes() });
   }
 
   /** Adds an open connection to the mesh until it closes. `onMessages` gets the number of messages that arrived together. */
@@ -94,11 +64,36 @@ export class Mesh {
       const { admitted, refused } = readFrames(String(data));
       if (refused > 0) this.#options.onRefused(refused);
       onMessages(admitted.length + refused);
-      for (const frame of admitted) mesh.hear(frame, peer);
+      for (const frame of admitted) this.#hear(frame, peer);
     });
     socket.on('close', () => mesh.bye(peer));
     mesh.hi(peer);
   }
+
+  /** Takes the place of GUN's `hear`, which makes its own {@link Notes}. */
+  #hear(frame: Frame, peer: Peer): void {
+    const id = frame['#'];
+    if (this.#seen.check(id)) return;
+    this.#seen.track(id);
+    // GUN would write the message as JSON before it finds that the only peer is the one that sent it.
+    if (this.#mesh.near > 1) this.#mesh.say({ '#': id, put: frame.put, _: new Notes(peer) });
+    this.#options.onText(textOf(frame));
+  }
+}
+
+/**
+ * What GUN notes about a message, and does not send. GUN's own notes are a function that V8 creates in the old
+ * generation, so that the whole message survives every garbage collection until the next full one.
+ */
+class Notes {
+  /** The peer that the message came from. */
+  readonly via: Peer | undefined;
+
+  constructor(via?: Peer) {
+    this.via = via;
+  }
+
+  toJSON(): undefined {}
 }
 
 /**
@@ -154,9 +149,9 @@ class SeenIds {
   /** GUN calls this and `track` without their object. */
   readonly check = (id: string): boolean => this.#young.has(id) || this.#old.has(id);
 
-  /** @param id an object for each single value of a message, which only answers refer to @returns a record for GUN to write into */
-  readonly track = (id: string | object): object => {
-    if (typeof id !== 'string' || this.#young.has(id)) return {};
+  /** @returns a record for GUN to write into */
+  readonly track = (id: string): object => {
+    if (this.#young.has(id)) return {};
     const nowMs = performance.now();
     if (nowMs - this.#begunMs >= GENERATION_MS) {
       this.#old = this.#young;
