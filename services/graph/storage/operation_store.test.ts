@@ -97,6 +97,16 @@ test('every commit is synced, on macOS beyond the cache of the disk', () => {
   expect(['journal_mode', 'synchronous', 'fullfsync'].map(setting)).toEqual(['wal', 2, 1]);
 });
 
+test('small changes are copied from the log before it is so long that SQLite would do that within a commit', async () => {
+  const { store } = await OperationStore.open(directory, hashText);
+  for (let number = 0; number < 302; number++) await store.write({ add: [entry(String(number))] });
+  using other = new DatabaseSync(join(directory, 'operations.db'));
+  const { log: pages } = other.prepare('PRAGMA wal_checkpoint').get()!;
+  await store.close();
+  expect(pages).toBeLessThan(10);
+  expect(await stored()).toHaveLength(302);
+});
+
 test('while another program has locked the database, writes are refused; later ones are stored', async () => {
   const { store } = await OperationStore.open(directory, hashText);
   const other = new DatabaseSync(join(directory, 'operations.db'));

@@ -1,4 +1,5 @@
 /** The thread that writes: each message is one transaction, and one sync. */
+import type { DatabaseSync } from 'node:sqlite';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Memory } from '../core/memory.ts';
 import { openDatabase } from './database.ts';
@@ -30,6 +31,12 @@ const REFUSALS: Readonly<Record<number, RefusalReason>> = {
   4874: 'full', // SQLITE_IOERR_SHMSIZE: no room for the index of the write-ahead log
 };
 
+/**
+ * SQLite makes a checkpoint within the commit that fills 1,000 pages of the log, and so delays that change by several
+ * syncs. Small transactions fill about half as many before the thread makes one itself, after it has answered.
+ */
+const TRANSACTIONS_PER_CHECKPOINT = 300;
+
 /** @param code extended result code of SQLite; its last byte is the primary one */
 export function refusalOf(code: number): RefusalReason | undefined {
   return REFUSALS[code] ?? REFUSALS[code & 0xff];
@@ -44,6 +51,7 @@ function serve(path: string): void {
   const begin = database.prepare('BEGIN IMMEDIATE');
   const commit = database.prepare('COMMIT');
   let operations: OperationTable | undefined;
+  let transactions = 0;
 
   // Opening may have to write, so a full disk refuses it like any change, and it is tried again with the next.
   const openOperations = (): OperationTable => {
@@ -84,12 +92,23 @@ function serve(path: string): void {
   };
 
   parentPort!.on('message', (changes: readonly StoreChange[] | null) => {
-    if (changes !== null) parentPort!.postMessage(attempt(changes));
-    else {
+    if (changes === null) {
       database.close();
       parentPort!.close();
+      return;
     }
+    parentPort!.postMessage(attempt(changes));
+    transactions += 1;
+    if (transactions % TRANSACTIONS_PER_CHECKPOINT === 0) checkpoint(database);
   });
+}
+
+function checkpoint(database: DatabaseSync): void {
+  try {
+    database.exec('PRAGMA wal_checkpoint(PASSIVE)');
+  } catch {
+    // As after one of SQLite's own, everything is still in the log. A disk that is full or has failed shows at a commit.
+  }
 }
 
 if (parentPort !== null) serve(workerData as string);
