@@ -1,14 +1,15 @@
 /**
- * One process of a peer: `peer_process.ts gun|yjs|yjs-stored node|server PORT SERVER-PORT DIRECTORY`. A node answers as ours does, as far as the benchmark
+ * One process of a peer: `peer_process.ts gun|yjs|yjs-stored|bare node|server PORT SERVER-PORT DIRECTORY`. A node answers as ours does, as far as the benchmark
  * asks: `POST /nodes` writes an element, and `GET /stats` counts them.
  */
 import { channel } from 'node:diagnostics_channel';
+import { once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { createServer as createSocketServer } from 'node:net';
 import { join } from 'node:path';
-import { WebSocket } from 'ws';
+import { WebSocket, WebSocketServer } from 'ws';
 import type { Doc } from 'yjs';
 import { plainRequest } from '../../services/kit/fast_path/plain_request.ts';
 import { Responses } from '../../services/kit/fast_path/responses.ts';
@@ -62,10 +63,37 @@ async function yjsNode(onElement: OnElement): Promise<Store> {
   return { write: (id, written) => elements.set(id, written) };
 }
 
+/**
+ * The least that a node of the graph has to do: it stores a change in the graph's database, and then sends it as JSON.
+ * Those of others are stored with the next of its own. It has no GUN, hashes, checks, indexes or metrics.
+ */
+async function bareNode(onElement: OnElement): Promise<Store> {
+  const { OperationStore } = await import('../../services/graph/storage/operation_store.ts');
+  mkdirSync(directory, { recursive: true });
+  const { store } = await OperationStore.open(directory, String);
+  const socket = new WebSocket(`ws://${HOST}:${server}`);
+  const unsaved: { hash: string; text: string }[] = [];
+  socket.on('message', (data) => {
+    const text = String(data);
+    const [id, written] = JSON.parse(text) as [string, Written];
+    onElement(id, written);
+    unsaved.push({ hash: id, text });
+  });
+  await once(socket, 'open');
+  return {
+    async write(id, written) {
+      const text = JSON.stringify([id, written]);
+      await store.write({ add: [...unsaved.splice(0), { hash: id, text }] });
+      socket.send(text);
+      onElement(id, written);
+    },
+  };
+}
+
 async function serveNode(): Promise<void> {
   const seen = new Set<string>();
   const changes = channel(CHANGES_CHANNEL);
-  const store = await (peer === 'gun' ? gunNode : yjsNode)((id, { by }) => {
+  const store = await (peer === 'gun' ? gunNode : peer === 'bare' ? bareNode : yjsNode)((id, { by }) => {
     if (seen.has(id)) return;
     seen.add(id);
     changes.publish({ id, isOwn: by === port } satisfies ShownChange);
@@ -115,7 +143,6 @@ async function serveYjs(): Promise<void> {
   const { setupWSConnection, setPersistence }: typeof import('@y/websocket-server/utils') = createRequire(
     import.meta.url,
   )('@y/websocket-server/utils');
-  const { WebSocketServer } = await import('ws');
   const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
   const sockets = new WebSocketServer({ server: web });
   if (peer === 'yjs-stored') {
@@ -134,7 +161,17 @@ async function serveYjs(): Promise<void> {
   sockets.on('connection', setupWSConnection);
 }
 
+function serveBare(): void {
+  const web = createServer((_request, response) => response.end('ok')).listen(Number(port), HOST);
+  const sockets = new WebSocketServer({ server: web });
+  sockets.on('connection', (from) =>
+    from.on('message', (data) => {
+      for (const to of sockets.clients) if (to !== from) to.send(data);
+    }),
+  );
+}
+
 // The stopwatch writes its times at the exit.
 process.on('SIGTERM', () => process.exit());
 if (role === 'node') await serveNode();
-else await (peer === 'gun' ? serveGun : serveYjs)();
+else await (peer === 'gun' ? serveGun : peer === 'bare' ? serveBare : serveYjs)();

@@ -1,12 +1,12 @@
-/** Others that synchronise, with the same interface and the same processes as the graph: three nodes and one server, of plain GUN or of Yjs. */
+/** Others that synchronise, with the same interface and the same processes as the graph: three nodes and one server, of plain GUN, of Yjs or of a bare program. */
 import { join } from 'node:path';
 import type { NodePlace, System, SystemManifest } from '../../api/system.ts';
 import { completeManifest } from '../../orchestrator/inputs/manifest/complete.ts';
 
-export type Peer = 'gun' | 'yjs' | 'yjs-stored';
+export type Peer = 'gun' | 'yjs' | 'yjs-stored' | 'bare';
 
 /** The flags of Node with which the graph runs. */
-const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge'];
+const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge', '--no-memory-reducer'];
 
 /** As a system of its own, so that it is started and ended like ours. */
 export function peerManifest(peer: Peer): SystemManifest {

@@ -104,6 +104,6 @@ function method({ pairs, seconds }: Plan): string[] {
   return [
     `sync: ${PER_SECOND} elements a second over three nodes and their server, from a client's HTTP request to one node until another shows the element, on the machine's monotonic clock`,
     `turns: each side is warmed with ${warmUp} elements; then they take ${pairs} turns of ${seconds} s each, plain gun after the others; the quantiles are of all turns together`,
-    `disks: a node of the graph syncs a change to its disk before it answers or sends it, and the other two store it, too; the server of ${TITLES['yjs-stored']} appends it to one log and calls fdatasync before it sends it on, and its nodes answer at once; plain gun and Yjs sync nothing`,
+    `disks: a node of the graph syncs a change to its disk before it answers or sends it, and the other two store it, too, as do those of ${TITLES.bare}; the server of ${TITLES['yjs-stored']} appends it to one log and calls fdatasync before it sends it on, and its nodes answer at once; plain gun and Yjs sync nothing`,
   ];
 }

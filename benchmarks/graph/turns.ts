@@ -12,11 +12,13 @@ export const TITLES: Readonly<Record<SideName, string>> = {
   gun: 'plain gun',
   yjs: 'Yjs',
   'yjs-stored': 'Yjs that stores',
+  bare: 'a bare program',
 };
 
 /** The peers, by the ending of the metrics that compare with them. */
 const PEERS_BY_ENDING: Readonly<Record<string, readonly Peer[]>> = {
   _beside_stored: ['yjs-stored'],
+  _beside_bare: ['bare'],
   '': ['gun', 'yjs'],
 };
 

@@ -12,9 +12,10 @@ import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
 /**
  * Flags of Node. Nearly all that a node keeps of a change stays, and V8 copies it twice before it counts as old. With little room for young objects that
- * takes under a millisecond at a time, too little to be worth waking other threads for.
+ * takes under a millisecond at a time, too little to be worth waking other threads for. V8's memory reducer would take a lighter load for idleness,
+ * and stop the node twice to compact its heap.
  */
-const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge'] as const;
+const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge', '--no-memory-reducer'] as const;
 
 /** The comma-separated URLs at which a node reaches the relays, through a link's proxy if there is one. */
 function relaysFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {
