@@ -47,7 +47,8 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const version1Files = new Set<string>();
   for (const { file } of entries) {
     for (const ci of [false, true]) {
-      const problems = await loader.load(file, choice.scenarioOptions({ ci, timeScale: 1, set: flags.set })).then(
+      const options = choice.scenarioOptions({ ci, timeScale: 1, set: flags.set, capacity: 'if stated' });
+      const problems = await loader.load(file, options).then(
         async (loaded) => {
           scripts.push({ system: loaded.manifest.name, file: scriptFile(loaded.home, loaded.scenario.load) });
           // Version 2 says of all other alerts either what is expected, or why they are not judged.
