@@ -222,6 +222,16 @@ test('no byte is lost wherever a request is cut in two', async () => {
     await until(() => seen.sockets.at(-1)!.bytesRead === text.length + cut, { what: 'the first part', everyMs: 1 });
     expect((await ask(text.slice(cut))).body).toBe(THING);
   }
+  expect(seen.byFastify).toBe(0);
+});
+
+test("a request whose rest is late goes to Node's server, with its beginning", async () => {
+  const { client, seen } = await start();
+  const { ask } = client();
+  const text = post(THING);
+  await ask(text + text.slice(0, -3));
+  await until(() => seen.byFastify === 1, { what: 'the handover' });
+  expect((await ask(text.slice(-3))).body).toBe(THING);
 });
 
 test('requests that come while one is under way are answered in their order', async () => {
@@ -237,6 +247,68 @@ test('requests that come while one is under way are answered in their order', as
   }
   open();
   for (const id of ['slow', 'b', 'c', 'd']) expect((await answer()).body).toBe(`{"name":"${id} 6"}`);
+});
+
+describe('pipelined requests', () => {
+  const gets = (...ids: string[]) => ids.map((id) => request(`GET /things/${id}`)).join('');
+
+  async function answers(count: number, { answer }: ReturnType<typeof clientOf>) {
+    const found = [];
+    while (found.length < count) found.push(await answer());
+    return found;
+  }
+
+  test.each([
+    ['writes, reads and errors', [post(THING), gets('refused'), post(utf8('{"name":"€"}')), gets('b')], 0],
+    ['a body that looks like a request', [post('{"name":"GET /things/b HTTP/1.1"}'), gets('c')], 0],
+    ['another route among them', [gets('a'), request('GET /health'), gets('b')], 2],
+    ['a wrong body among them', [post(THING), post('{"name":1}'), post(THING)], 2],
+    ['no HTTP at the end', [gets('a'), gets('b'), 'nonsense\r\n\r\n'], 0],
+  ])('get the answers that each would get alone: %s', async (_, texts, byFastify) => {
+    const [fast, usual] = [await start(), await start({ isFast: false })];
+    const [together, alone] = [fast.client(), usual.client()];
+    for (const client of [together, alone]) await client.ask(gets('first'));
+    together.send(texts.join(''));
+    for (const text of texts) expect(await together.answer()).toEqual(await alone.ask(text));
+    expect(fast.seen.byFastify).toBe(byFastify);
+  });
+
+  test('are worked on together, 128 at a time, and answered in their order', async () => {
+    const { client, seen, entered, open, metricsText } = await start();
+    const ids = ['slow', ...Array.from({ length: 300 }, (_, number) => `n${number}`)];
+    const pipelining = client();
+    pipelining.send(gets(...ids));
+    await entered;
+    expect(await metricsText()).toContain('http_requests_in_flight 128');
+    open();
+    const bodies = (await answers(ids.length, pipelining)).map(({ body }) => body);
+    expect(bodies).toEqual(ids.map((id) => `{"name":"${id} 6"}`));
+    expect(seen.byFastify).toBe(0);
+  });
+
+  test('all free their places when the client leaves', async () => {
+    const { client, entered, metricsText } = await start();
+    const { send, socket } = client();
+    send(gets('slow', 'a', 'slow'));
+    await entered;
+    socket.destroy();
+    await until(async () => (await metricsText()).includes('status="499"} 3'), { what: 'the client is missed' });
+    expect(await metricsText()).toContain('http_requests_in_flight 0');
+  });
+
+  test('are all answered before closing ends the connection', async () => {
+    const { app, client, entered, open } = await start();
+    const [idle, busy] = [client(), client()];
+    await idle.ask(gets('a'));
+    busy.send(gets('slow', 'a', 'b'));
+    await entered;
+    const closed = app.close();
+    await idle.closed;
+    open();
+    const found = await answers(3, busy);
+    expect(found.map(({ headers }) => headers.connection)).toEqual(['keep-alive', 'keep-alive', 'close']);
+    await Promise.all([busy.closed, closed]);
+  });
 });
 
 test('only the first answer of a connection says that it is new, on either path', async () => {
