@@ -1,4 +1,4 @@
-/** One measurement under the load of `benchmarks/kv_client`: Go's HTTP client for the store, and etcd's own library for etcd. */
+/** One measurement under the load of `benchmarks/kv_client`: Go's HTTP client or fasthttp for the store, and etcd's own library for etcd. */
 import { randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,11 +11,16 @@ const WARM_UP_SECONDS = 0.5;
 
 export const NO_GO = 'the light client is built with Go, but no recent Go version was found';
 
-export function measureGoLoad(binary: string, side: Side, load: Load, programs: Programs): Promise<Measured> {
+export interface GoLoad extends Load {
+  /** For the store: all clients share one connection to each node. */
+  readonly isPipelined?: boolean;
+}
+
+export function measureGoLoad(binary: string, side: Side, load: GoLoad, programs: Programs): Promise<Measured> {
   const run = randomBytes(4).toString('hex');
   const logFile = join(side.directory, `client-${run}.log`);
   const flags = {
-    api: side.api.name,
+    api: load.isPipelined ? 'kv-pipelined' : side.api.name,
     endpoints: side.urls.map((url) => new URL(url).host).join(','),
     operation: load.operation,
     keys: load.keysFile,

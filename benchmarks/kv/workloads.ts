@@ -21,6 +21,8 @@ export interface Workload {
   readonly figures: readonly Figure[];
   /** Beside etcd's own client library, both asked by the same Go program. */
   readonly besideGrpc: readonly Figure[];
+  /** The same, but the store's clients share one connection to each node, as etcd's do. */
+  readonly pipelined?: readonly Figure[];
 }
 
 export type WorkloadName = 'writes' | 'reads' | 'mixed' | 'alone';
@@ -53,6 +55,12 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
       nodesCpu('cpu_seconds_per_1000_writes_beside_grpc'),
       clientCpu('client_cpu_seconds_per_1000_writes_beside_grpc'),
     ],
+    pipelined: [
+      perSecond('pipelined_writes_per_second', 'writes/s'),
+      seconds('pipelined_write_p99_seconds', ({ p99Seconds }) => p99Seconds),
+      nodesCpu('cpu_seconds_per_1000_pipelined_writes'),
+      clientCpu('client_cpu_seconds_per_1000_pipelined_writes'),
+    ],
   },
   reads: {
     operation: 'read',
@@ -65,6 +73,11 @@ export const WORKLOADS: Readonly<Record<WorkloadName, Workload>> = {
       perSecond('reads_per_second_beside_grpc', 'reads/s'),
       nodesCpu('cpu_seconds_per_1000_reads_beside_grpc'),
       clientCpu('client_cpu_seconds_per_1000_reads_beside_grpc'),
+    ],
+    pipelined: [
+      perSecond('pipelined_reads_per_second', 'reads/s'),
+      nodesCpu('cpu_seconds_per_1000_pipelined_reads'),
+      clientCpu('client_cpu_seconds_per_1000_pipelined_reads'),
     ],
   },
   mixed: {

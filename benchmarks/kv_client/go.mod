@@ -1,15 +1,21 @@
-// Pins etcd's client library, which is licensed under Apache 2.0; it is built and run, never shipped.
+// Pins etcd's client library (Apache 2.0) and fasthttp (MIT); they are built and run, never shipped.
 module gameday/benchmarks/kv_client
 
 go 1.27.0
 
-require go.etcd.io/etcd/client/v3 v3.7.5
+require (
+	github.com/valyala/fasthttp v1.80.0
+	go.etcd.io/etcd/client/v3 v3.7.5
+)
 
 require (
 	github.com/coreos/go-semver v0.3.1 // indirect
 	github.com/coreos/go-systemd/v22 v22.7.0 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
 	github.com/grpc-ecosystem/grpc-gateway/v2 v2.29.0 // indirect
+	github.com/klauspost/compress v1.20.4 // indirect
+	github.com/molecule-man/go-brrr v1.3.1 // indirect
+	github.com/valyala/bytebufferpool v1.0.0 // indirect
 	go.etcd.io/etcd/api/v3 v3.7.5 // indirect
 	go.etcd.io/etcd/client/pkg/v3 v3.7.5 // indirect
 	go.uber.org/multierr v1.11.0 // indirect

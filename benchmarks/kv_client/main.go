@@ -127,7 +127,7 @@ func check(err error) {
 }
 
 func main() {
-	api := flag.String("api", "kv", "kv or etcd")
+	api := flag.String("api", "kv", "kv, kv-pipelined or etcd")
 	endpoints := flag.String("endpoints", "", "HOST:PORT of every node, separated by commas")
 	kind := flag.String("operation", "write", "write or read")
 	keysFile := flag.String("keys", "", "JSON array of what to read: ids for kv, keys in base64 for etcd")
@@ -141,9 +141,9 @@ func main() {
 	debug.SetGCPercent(-1)
 	debug.SetMemoryLimit(128 << 20)
 
-	connect, known := map[string]connector{"kv": connectKv, "etcd": connectEtcd}[*api]
+	connect, known := map[string]connector{"kv": connectKv, "kv-pipelined": connectPipelined, "etcd": connectEtcd}[*api]
 	if !known {
-		check(fmt.Errorf("-api %s: requires kv or etcd", *api))
+		check(fmt.Errorf("-api %s: requires kv, kv-pipelined or etcd", *api))
 	}
 	clients := make([][]store, *count)
 	for client := range clients {
