@@ -1,6 +1,7 @@
 /** Durable increments at one of three nodes, next to those of JetStream's own counters on the same server. */
 
 import { beside, type Findings, inTurns, median, quantile } from '../bench.ts';
+import { BareClient } from './in_process/bare_client.ts';
 import { OwnCounters } from './in_process/own_counters.ts';
 import { operationsPerSecond } from './in_process/rates.ts';
 import type { Nodes } from './in_process/stream.ts';
@@ -19,7 +20,12 @@ export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: s
   const { context, pairs, seconds } = plan;
   context.onProgress('durable increments, one by one');
   await using own = await OwnCounters.open(server, 'own');
-  const sides = [() => nodes.increment(), () => own.increment(), () => own.incrementByLibrary()];
+  await using storing = await BareClient.open(server, 'bare', 0);
+  await using reading = await BareClient.open(server, 'bare-read', nodes.nodes.length);
+  const sides = [
+    ...[() => nodes.increment(), () => own.increment(), () => own.incrementByLibrary()],
+    ...[() => storing.publish(), () => reading.publish()],
+  ];
   const take = (rounds: number) =>
     inTurns(sides, rounds, (step) => {
       context.signal.throwIfAborted();
@@ -28,15 +34,20 @@ export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: s
   const rounds = Math.ceil(seconds / TURN_SECONDS);
   // These warm up.
   await take(rounds);
-  const [ours = [], theirs = [], byLibrary = []] = await take(pairs * rounds);
+  const [ours = [], theirs = [], byLibrary = [], stored = [], readBack = []] = await take(pairs * rounds);
   const metric = beside(ONE_BY_ONE, median(ours), 'increments/s', OWN, median(theirs));
   const ratios = ours.map((rate, round) => rate / theirs[round]!).sort((a, b) => a - b);
   const middleHalf = [0.25, 0.75].map((share) => quantile(ratios, share).toFixed(2)).join(' to ');
   return {
-    metrics: [metric],
+    metrics: [
+      metric,
+      beside('limit_stored_per_second', median(stored), 'messages/s', OWN, median(theirs)),
+      beside('limit_read_back_per_second', median(readBack), 'messages/s', OWN, median(theirs)),
+    ],
     notes: [
       `one by one: one client on either side, one increment per message; medians of ${ours.length} turns of ${TURN_SECONDS * 1000} ms, half of which have a ratio of ${middleHalf}. Three nodes in the client's process read each message, and nobody reads JetStream's counters`,
       `one by one: both sides use the node's publisher. With the client library's own publish, JetStream's counters do ${Math.round(median(byLibrary))} a second, a ratio of ${(metric.value / median(byLibrary)).toFixed(2)}`,
+      'limit_*: a bare client publishes as a node does, and counts nothing. Stored: nobody reads. Read back: three connections read, and it waits for its own',
     ],
   };
 }
