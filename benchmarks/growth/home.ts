@@ -19,7 +19,20 @@ export default function () {
 }
 `;
 
-export function writeHome(home: string, size: Size, urls: readonly string[]): void {
+export interface Project {
+  readonly groups: readonly object[];
+  readonly script: string;
+  /** Of the load, in seconds. */
+  readonly length: number;
+  readonly criteria?: readonly object[];
+}
+
+export function projectOf({ rules, length }: Size): Project {
+  const groups = Array.from({ length: Math.ceil(rules / ALERTS_OF_A_GROUP) }, (_, number) => groupOf(number));
+  return { groups, script: scriptOf(length), length };
+}
+
+export function writeHome(home: string, { groups, script, length, criteria }: Project, urls: readonly string[]): void {
   const manifest = {
     version: 1,
     name: 'shop',
@@ -33,14 +46,14 @@ export function writeHome(home: string, size: Size, urls: readonly string[]): vo
     id: 'growth',
     title: 'A light load on a made-up system',
     system: 'shop',
-    load: { script: 'jobs.js', duration: `${size.length}s` },
+    load: { script: 'jobs.js', duration: `${length}s` },
+    criteria,
     settle: '3s',
   };
-  const groups = Array.from({ length: Math.ceil(size.rules / ALERTS_OF_A_GROUP) }, (_, number) => groupOf(number));
   const files = {
     'system.ts': `export default ${JSON.stringify(manifest, null, 2)};\n`,
     'rules/shop.rules.yml': stringify({ groups }),
-    'loadtests/jobs.js': scriptOf(size.length),
+    'loadtests/jobs.js': script,
     [SCENARIO]: stringify(scenario),
   };
   for (const [file, text] of Object.entries(files)) {

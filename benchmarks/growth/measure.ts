@@ -7,10 +7,13 @@ import { RUN_FILES } from '../../orchestrator/model/record.ts';
 import { ProcessRegistry } from '../../orchestrator/programs/process/registry.ts';
 import { obtain } from '../../tools/obtain.ts';
 import { type Cost, costOf } from './cost.ts';
-import { SCENARIO, writeHome } from './home.ts';
+import { projectOf, SCENARIO, writeHome } from './home.ts';
 import { lengthen } from './lengthen.ts';
 import { startNodes } from './nodes.ts';
 import { LENGTHENING, type Size } from './sizes.ts';
+import { startTeam, teamProject } from './team.ts';
+
+const DATA = '.gameday';
 
 export const STEPS = ['run', 'judge', 'report'] as const;
 
@@ -20,27 +23,45 @@ export interface Measurement extends Readonly<Record<(typeof STEPS)[number], Cos
   readonly outcome: string;
 }
 
-/** @param home a folder that does not exist yet */
-export async function measure(size: Size, home: string, { root, runId, signal }: BenchContext): Promise<Measurement> {
-  const data = join(home, '.gameday');
-  const gameday = (words: readonly string[], until?: string) =>
+function gamedayIn(home: string, { root, signal }: BenchContext) {
+  return (words: readonly string[], until?: string) =>
     costOf({
       arguments: [join(root, 'bin/gameday.mjs'), ...words],
       workingDirectory: home,
-      environment: { GAMEDAY_DIRECTORY: data, GAMEDAY_GRAFANA: 'off' },
+      environment: { GAMEDAY_DIRECTORY: join(home, DATA), GAMEDAY_GRAFANA: 'off' },
       signal,
       until,
     });
+}
+
+/** @param home a folder that does not exist yet */
+export async function measure(size: Size, home: string, context: BenchContext): Promise<Measurement> {
+  const { runId, signal } = context;
+  const gameday = gamedayIn(home, context);
   const nodes = await startNodes(size);
-  writeHome(home, size, nodes.urls);
+  writeHome(home, projectOf(size), nodes.urls);
   const run = await gameday(['run', SCENARIO, '--ci']).finally(nodes.close);
-  const directory = runsIn(data)[0]!;
+  const directory = runsIn(join(home, DATA))[0]!;
   const registry = new ProcessRegistry({ file: join(home, RUN_FILES.processes), runId, runDirectory: home });
   await lengthen(directory, LENGTHENING, { signal, registry, tools: await obtain(['prometheus'], { signal }) });
   const judge = await gameday(['recheck'], 'writing the report');
   const report = await gameday(['report']);
   const pageBytes = statSync(join(directory.path, RUN_FILES.reportHtml)).size;
   return { run, judge, report, pageBytes, outcome: outcomeOf(directory) };
+}
+
+/** Runs the large team's service once with the most rules, and judges that run by each number of rules. */
+export async function measureTeam(rules: readonly number[], home: string, context: BenchContext) {
+  const gameday = gamedayIn(home, context);
+  const nodes = await startTeam();
+  writeHome(home, teamProject(Math.max(...rules)), nodes.urls);
+  const costs = new Map([['run', await gameday(['run', SCENARIO, '--ci']).finally(nodes.close)]]);
+  costs.set('recheck', await gameday(['recheck']));
+  for (const count of rules) {
+    writeHome(home, teamProject(count), nodes.urls);
+    costs.set(`judge_${count}_rules`, await gameday(['recheck', '--rules', 'current']));
+  }
+  return { costs, outcome: outcomeOf(runsIn(join(home, DATA))[0]!) };
 }
 
 function outcomeOf(directory: RunDirectory): string {

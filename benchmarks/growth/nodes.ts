@@ -17,12 +17,17 @@ export interface Nodes {
   close(): void;
 }
 
-export async function startNodes({ nodes, series }: Size): Promise<Nodes> {
+export function startNodes({ nodes, series }: Size): Promise<Nodes> {
   const startedAt = Date.now();
   const shards = Array.from({ length: Math.ceil(series / SERIES_OF_A_SHARD) }, (_, shard) => shard);
   const page = (now: number) => shards.flatMap((shard) => linesOf(shard, now - startedAt)).join('');
-  const server = createServer((request, response) => {
-    response.end(request.url!.endsWith('/metrics') ? page(Date.now()) : 'ok');
+  return serve(nodes, (_, path) => (path === '/metrics' ? page(Date.now()) : 'ok'));
+}
+
+export async function serve(nodes: number, answer: (node: number, path: string) => string | Promise<string>) {
+  const server = createServer(async (request, response) => {
+    const [, node, path = ''] = /^\/node-(\d+)(.*)/.exec(request.url!) ?? [];
+    response.end(await answer(Number(node), path));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
