@@ -14,7 +14,8 @@ const TEAM_RULES = [125, 250, 500];
 
 export const growth: Bench = {
   name: 'growth',
-  summary: 'time and memory of run, judge and report with ten times the nodes, series, rules or length, and for a large team',
+  summary:
+    'time and memory of run, judge and report with ten times the nodes, series, rules or length, and for a large team',
   selectable: [...DIRECTIONS, TEAM],
   async run(context) {
     if (!usageIsKnown) return { bench: 'growth', metrics: [], notes: ["it needs Linux's /proc"] };

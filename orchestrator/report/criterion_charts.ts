@@ -10,7 +10,7 @@ import { RUN_FILES, type RunRecord } from '../model/record.ts';
 import type { CriterionResult } from '../model/verdict.ts';
 import { type MatrixSeries, PromApi } from '../programs/prometheus/api.ts';
 import { keyOf, labelsAgree, piecesOf } from '../programs/prometheus/pieces.ts';
-import { judgedExpression, materialise } from '../verdict/index.ts';
+import { judgedExpression, mapRules, materialise } from '../verdict/index.ts';
 import { reportWindow } from './input.ts';
 import type { QueryWindow } from './interpolate.ts';
 import { gridTimes, promGrid, type RangeQueries, windowOf } from './panels.ts';
@@ -44,16 +44,18 @@ export async function collectCriterionCharts(
   api: RangeQueries,
   record: RunRecord,
   runDirectory: string,
+  onProgress?: (what: string) => void,
 ): Promise<ReadonlyMap<CriterionResult, CriterionCharts>> {
   const criteria = record.verdict?.criteria.filter(({ result, expr }) => result !== 'pass' && expr !== '') ?? [];
-  const charts = new Map<CriterionResult, CriterionCharts>();
-  if (criteria.length === 0) return charts;
+  if (criteria.length === 0) return new Map();
   const configFile = join(runDirectory, RUN_FILES.prometheus, 'prometheus.yml');
   const stored = await readConfiguredRules(configFile).catch(() => undefined);
   const queries = new RuleQueries(api, record, stored?.rules);
-  for (const criterion of criteria)
-    charts.set(criterion, await queries.queryCharts(criterion).catch((error) => ({ because: messageOf(error) })));
-  return charts;
+  const draw = (criterion: CriterionResult) =>
+    queries.queryCharts(criterion).catch((error) => ({ because: messageOf(error) }));
+  // One at a time, since a chart may read what the one before it has computed.
+  const charts = await mapRules('drawing the charts of criteria', criteria, onProgress, draw, 1);
+  return new Map(criteria.map((criterion, i) => [criterion, charts[i]!]));
 }
 
 /** The times of a chart, and the interval at which its rule was evaluated. */

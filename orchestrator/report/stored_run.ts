@@ -30,7 +30,7 @@ export interface MaskedCopy {
 export async function reportRun(run: StoredRun): Promise<Pick<WrittenReports, 'clues' | 'dashboards'>> {
   run.onProgress('writing the report');
   const { clues, dashboards } = await withSeries(run, (options) =>
-    writeReports({ ...options, isInHistory: isInHistory(run) }),
+    writeReports({ ...options, isInHistory: isInHistory(run), onProgress: run.onProgress }),
   );
   return { clues, dashboards };
 }

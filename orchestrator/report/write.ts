@@ -72,6 +72,7 @@ export interface ReportOptions {
   readonly program?: string;
   /** When the signal aborts, a long history is not read to its end. */
   readonly signal?: AbortSignal;
+  readonly onProgress?: (what: string) => void;
 }
 
 export interface WrittenReports {
@@ -207,14 +208,14 @@ export async function collectInput(options: ReportOptions, problems: string[] = 
 /** Adds what only the page draws, and the clues. All of it is masked. */
 async function withPageInput(input: ReportInput, options: ReportOptions, problems: string[]): Promise<PageInput> {
   const { record } = input;
-  const { runDirectory, prometheus, signal } = options;
+  const { runDirectory, prometheus, signal, onProgress } = options;
   const times = findFailureTimes(record, input.requests?.badTimes);
   const logs = await collectLogs(record, runDirectory, times, signal);
   const operations = await readOperationDots(record, runDirectory, times, signal).catch((error: unknown) => {
     problems.push(`The operations could not be drawn: ${messageOf(error)}`);
     return undefined;
   });
-  const criterionCharts = prometheus && (await collectCriterionCharts(prometheus, record, runDirectory));
+  const criterionCharts = prometheus && (await collectCriterionCharts(prometheus, record, runDirectory, onProgress));
   // Logs and operations were masked before they were compressed.
   return { ...mask({ ...input, record: { ...record, clues: logs.clues }, criterionCharts }), logs, operations };
 }

@@ -1,5 +1,5 @@
 /** What the judge asks of Prometheus, and how often it looks at a thing, grows no faster than the run. */
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import { stringify } from 'yaml';
 import { parseRules } from '../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../model/record.ts';
@@ -11,6 +11,7 @@ import { simulateAlert } from './alert_state.ts';
 import { materialise } from './materialise.ts';
 import { Presence } from './presence.ts';
 import { RuleQuerier } from './rule_queries.ts';
+import { mapRules, RuleReader, type RuleReaderOptions } from './rule_reader.ts';
 import { scrapeGaps } from './scrapes.ts';
 import { readTraffic } from './traffic.ts';
 
@@ -54,6 +55,46 @@ async function stepsAsked(services: number, seconds: number, areStored: boolean)
 
 test.each([true, false])('ten times the rules of one name ask ten times as much (stored: %s)', async (areStored) => {
   expect(await stepsAsked(20, 60, areStored)).toBeLessThanOrEqual(10 * (await stepsAsked(2, 60, areStored)));
+});
+
+/** The queries that compute what an alert with this selector reads. */
+async function recordingsAsked(selector: string): Promise<string[]> {
+  const ofService = (service: number) => [
+    { record: 'slo:errors', expr: `errors{service="${service}"}`, labels: { slo: `${service}` } },
+    { record: 'slo:burn', expr: `slo:errors{slo="${service}"} * 1000`, labels: { slo: `${service}` } },
+  ];
+  const rules = rulesOf([{ name: 'g', rules: [...listOf(20, ofService).flat(), { alert: 'Burn', expr: selector }] }]);
+  const asked: string[] = [];
+  const queryRange = async (expr: string) => {
+    // Whatever reads this result must wait for it.
+    await new Promise(expr.startsWith('errors') ? setImmediate : (resolve) => resolve(undefined));
+    asked.push(expr);
+    return [];
+  };
+  const span = { from: 0, to: 1000 };
+  const options = { api: { queryRange }, rules, live: null, data: span, run: { window: span, loading: span } };
+  await new RuleReader(options as unknown as RuleReaderOptions).prepare(rules.alerts.get('Burn')!);
+  return asked;
+}
+
+test('an alert needs only those rules of a name whose labels it may select, in the order in which they read each other', async () => {
+  expect(await recordingsAsked('slo:burn{slo="7"}')).toEqual([
+    'errors{service="7"}',
+    'judged:slo:errors{slo="7"} * 1000',
+  ]);
+  expect(await recordingsAsked('slo:burn{slo="7"} > slo:burn{slo=~"1|2"}')).toHaveLength(6);
+  expect(await recordingsAsked('slo:burn{region="eu"}')).toHaveLength(40);
+  expect(await recordingsAsked('slo:burn{slo="misspelt"}')).toHaveLength(40);
+});
+
+test('long work on rules says how far it is, and stops when it ends', async () => {
+  jest.useFakeTimers();
+  const lines: string[] = [];
+  const work = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+  const done = mapRules('judging', [10, 4000, 7000], (line) => lines.push(line), work);
+  await jest.advanceTimersByTimeAsync(20_000).finally(() => jest.useRealTimers());
+  await done;
+  expect(lines).toEqual(['judging: 1 of 3', 'judging: 2 of 3']);
 });
 
 test('a rule is evaluated over the whole run twice: for its values, and for its evidence', async () => {

@@ -15,5 +15,6 @@ export { canPage, type Tried } from './lengthen/lengthened.ts';
 export { judgedExpression, materialise } from './materialise.ts';
 export { withFindings } from './older_verdict.ts';
 export { type Rehearsal, rehearse, type TryOut } from './rehearsal.ts';
+export { mapRules } from './rule_reader.ts';
 export type { JudgedRun } from './stored_run.ts';
 export { canFail } from './thresholds.ts';

@@ -29,7 +29,7 @@ import { Lengthened } from './lengthen/lengthened.ts';
 import { checkMetrics } from './metrics/check.ts';
 import { readSilentAlerts } from './metrics/readings.ts';
 import { findNearLimits } from './pod_limits.ts';
-import { RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
+import { mapRules, RULES_AT_ONCE, RuleReader, type RuleReaderOptions, tolerated } from './rule_reader.ts';
 import {
   type JudgeContext,
   type JudgedRun,
@@ -143,17 +143,16 @@ async function judgeAll(api: PromApi, context: JudgeContext): Promise<Judged> {
     for (const [i, criterion] of some.entries()) results.set(criterion, judged[i]!);
   }
   const asksFaults = options.record.scenario.others?.stretch === 'auto' && realTime.run.faults.length > 0;
-  let ifFaultsLasted: Verdict['ifFaultsLasted'];
+  let extrapolated: Awaited<ReturnType<Lengthened['judgeAll']>> | undefined;
   if (automatic.length > 0 || asksFaults) {
     const own = asksFaults ? [...rules.alerts.values()].filter((named) => named.some(isOwnRule)).flat() : [];
     await reader.prepare([...automatic.flatMap(rulesOf), ...own]);
     options.onProgress?.('extrapolating the measurements');
     const lengthened = await Lengthened.open(reader, context.teamRules(), options.record);
-    await mapConcurrently(automatic, RULES_AT_ONCE, async (each) => results.set(each, await lengthened.judge(each)));
-    if (asksFaults) ifFaultsLasted = await lengthened.ifFaultsLasted();
+    extrapolated = await lengthened.judgeAll(automatic, asksFaults);
   }
-  const judged = criteria.map((each) => results.get(each)!);
-  return { criteria: judged, ifFaultsLasted, reader, machine: realTime.run.machine };
+  const judged = criteria.map((each) => results.get(each) ?? extrapolated!.results.get(each)!);
+  return { criteria: judged, ifFaultsLasted: extrapolated?.ifFaultsLasted, reader, machine: realTime.run.machine };
 }
 
 async function judgeStretched(
@@ -213,7 +212,7 @@ async function judgeOn(reader: RuleReader, criteria: readonly Criterion[]): Prom
   const rulesOf = ({ alert }: Criterion) => rules.alerts.get(alert) ?? [];
   await reader.prepare(criteria.flatMap(rulesOf));
   onProgress?.(`judging ${criteria.length} criteria`);
-  return mapConcurrently(criteria, RULES_AT_ONCE, async (criterion) => {
+  return mapRules('judging criteria', criteria, onProgress, async (criterion) => {
     const named = rulesOf(criterion);
     if (named.length === 0) return unjudgeable(criterion, `no rule file defines the alert ${criterion.alert}`, run);
     return judgeAlert(criterion, await mapConcurrently(named, RULES_AT_ONCE, (rule) => reader.queried(rule)));

@@ -62,7 +62,7 @@ export class Presence {
     if (!this.#stored.has(selector))
       this.#stored.set(
         selector,
-        this.#api.series([selector], 0, END_OF_TIME).then(({ length }) => length > 0),
+        this.#api.series([selector], 0, END_OF_TIME, 1).then(({ length }) => length > 0),
       );
     return this.#stored.get(selector)!;
   }

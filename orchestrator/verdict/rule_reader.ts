@@ -1,7 +1,6 @@
 /** Queries alerting rules of one rule set against one Prometheus, after computing the recording rules that they read. */
 
 import { mapConcurrently } from '../../basics/map_concurrently.ts';
-import { selectorsOf } from '../inputs/rules/expression.ts';
 import {
   type AlertingRule,
   checkJudgeable,
@@ -24,6 +23,22 @@ import { gapsOf } from './scrapes.ts';
 
 /** The number of rules that are queried at once, which bounds the memory for their results. */
 export const RULES_AT_ONCE = 4;
+
+const PROGRESS_MS = 3000;
+
+/** Works on a few rules at a time. If that takes long, it says every few seconds how many are done. */
+export function mapRules<In, Out>(
+  what: string,
+  inputs: readonly In[],
+  onProgress: RuleReaderOptions['onProgress'],
+  work: (input: In) => Promise<Out>,
+  atOnce = RULES_AT_ONCE,
+): Promise<Out[]> {
+  let done = 0;
+  const timer = setInterval(() => onProgress?.(`${what}: ${done} of ${inputs.length}`), PROGRESS_MS);
+  const counted = (input: In) => work(input).finally(() => done++);
+  return mapConcurrently(inputs, atOnce, counted).finally(() => clearInterval(timer));
+}
 
 export interface RuleReaderOptions {
   readonly api: PromApi;
@@ -59,15 +74,22 @@ export class RuleReader {
         for (const recording of read.value) if (!this.#computed.has(recording)) wanted.add(recording);
     }
     if (wanted.size > 0) onProgress?.(`computing ${wanted.size} recording rules`);
-    for (const stage of dependencyStages([...wanted])) {
-      await mapConcurrently(stage, RULES_AT_ONCE, async (named) => {
-        for (const rule of named) {
-          const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
-          const done = await tolerated(() => materialise(rule, rules, grid, api));
-          this.#computed.set(rule, 'because' in done ? done.because : undefined);
-        }
-      });
-    }
+    // The rules come in dependency order, so each waits only for those that have begun.
+    const begun = new Map<RecordingRule, Promise<void>>();
+    const compute = async (rule: RecordingRule) => {
+      await Promise.all(dependencies(rule, rules).map((read) => begun.get(read)));
+      const grid = this.#querier.grid(rule.group.key, rule.group.intervalMs);
+      const done = await tolerated(() => materialise(rule, rules, grid, api));
+      this.#computed.set(rule, 'because' in done ? done.because : undefined);
+    };
+    // Rules of one name may write the same series, so they keep their order.
+    const last = new Map<string, Promise<void>>();
+    await mapRules('computing recording rules', [...wanted], onProgress, (rule) => {
+      const computing = Promise.resolve(last.get(rule.name)).then(() => compute(rule));
+      last.set(rule.name, computing);
+      begun.set(rule, computing);
+      return computing;
+    });
   }
 
   /** Returns when a prepared rule was pending and firing, without asking what its silence proves. */
@@ -109,24 +131,6 @@ export class RuleReader {
     const selectors = run.scrapeGaps.some(({ slow }) => slow) ? rawSelectors(rule, rules).map(({ text }) => text) : [];
     return gapsOf(run.scrapeGaps, selectors.length === 0 ? [] : await api.series(selectors, data.from, data.to));
   }
-}
-
-/**
- * Sorts recording rules into stages, each of which reads only those before it. The rules of one name stay together and in
- * order, since they may write the same series.
- * @param recordings in dependency order
- */
-function dependencyStages(recordings: readonly RecordingRule[]): RecordingRule[][][] {
-  const depths = new Map<string | null, number>();
-  for (const { name, expression } of recordings) {
-    const read = selectorsOf(expression).map((selector) => depths.get(selector.name) ?? -1);
-    depths.set(name, Math.max(depths.get(name) ?? 0, 1 + Math.max(-1, ...read)));
-  }
-  const byDepth = Map.groupBy(
-    [...Map.groupBy(recordings, ({ name }) => name).values()],
-    ([rule]) => depths.get(rule!.name)!,
-  );
-  return [...byDepth].sort(([one], [other]) => one - other).map(([, stage]) => stage);
 }
 
 /** The rule errors that do not show the rule to be invalid, so that it may have fired. */

@@ -179,3 +179,11 @@ describe('a row of many', () => {
     expect(playRow(false, false)).toContain('cluster    3 of 3 nodes ready');
   });
 });
+
+test('in a log, judging that takes long has a line every ten seconds', () => {
+  const { progress, time, text } = setUp(false);
+  progress.show({ type: 'phase', phase: 'judging', expectedMs: 0 });
+  for (time.now = 3000; time.now < 30_000; time.now += 3000)
+    progress.show({ type: 'judging', what: `judging criteria: ${time.now / 1000} of 500` });
+  expect(text().match(/\d+ of 500/g)).toEqual(['12 of 500', '24 of 500']);
+});

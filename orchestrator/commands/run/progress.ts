@@ -22,8 +22,8 @@ import { firingName, withShortValues } from '../../report/index.ts';
 import { type Terminal, widthOf } from '../cli/terminal.ts';
 import { linkLines, type PagedRun } from './page_links.ts';
 
-/** Without a terminal, the interval between two lines about the load. */
-const PLAIN_LOAD_MS = 10_000;
+/** Without a terminal, the interval between two lines about the load or the judging. */
+const PLAIN_LINE_MS = 10_000;
 
 interface CheckerLine {
   readonly text: string;
@@ -54,6 +54,7 @@ export class RunProgress {
   #live = false;
   #obtaining = false;
   #lastLoadLineMs = 0;
+  #lastJudgeLineAt = Number.POSITIVE_INFINITY;
   readonly #faults = new Map<string, FaultRecord>();
 
   constructor(terminal: Terminal, now: () => number = Date.now, row?: Row) {
@@ -130,7 +131,7 @@ export class RunProgress {
           this.#line('check', good ? text : this.#terminal.errColors.red(text));
         break;
       case 'judging':
-        this.#temporary('judge', event.what);
+        this.#judging(event.what);
         break;
       case 'warning':
         this.#warn(event.message);
@@ -193,7 +194,17 @@ export class RunProgress {
     if (phase === 'settling' && !this.#scenario?.load.endsAtRecovery)
       this.#line('settle', `waiting ${durationLiteral(expectedMs)} for the last metrics and checks`);
     if (phase === 'stopping') this.#temporary('stop', 'stopping nodes, k6 and Prometheus');
-    if (phase === 'judging') this.#line('judge', 'evaluating the alert rules on the stored metrics');
+    if (phase === 'judging') this.#judgeLine('evaluating the alert rules on the stored metrics');
+  }
+
+  #judging(what: string): void {
+    this.#temporary('judge', what);
+    if (!this.#terminal.stderr.isTTY && this.#now() - this.#lastJudgeLineAt >= PLAIN_LINE_MS) this.#judgeLine(what);
+  }
+
+  #judgeLine(text: string): void {
+    this.#lastJudgeLineAt = this.#now();
+    this.#line('judge', text);
   }
 
   #nodes(ready: number, total: number): void {
@@ -209,7 +220,7 @@ export class RunProgress {
     // A load without a duration has no known end.
     const text = totalMs === 0 ? `${clock(elapsedMs)}  ${done}` : `${clock(elapsed)} of ${clock(totalMs)}  ${done}`;
     this.#temporary('load', totalMs === 0 ? text : `${bar(elapsed / totalMs)} ${text}`);
-    if (this.#terminal.stderr.isTTY || elapsedMs - this.#lastLoadLineMs < PLAIN_LOAD_MS) return;
+    if (this.#terminal.stderr.isTTY || elapsedMs - this.#lastLoadLineMs < PLAIN_LINE_MS) return;
     this.#lastLoadLineMs = elapsedMs;
     this.#line('load', text);
   }

@@ -6,7 +6,7 @@
 import { declaredDependence, type SpeedDependence } from '../../model/speed.ts';
 import { calledFunction, type Expression, readExpression, type Selector, selectorsOf, textOf } from './expression.ts';
 import { comparisonsOf } from './limit.ts';
-import type { AlertingRule, RuleSet } from './rule_set.ts';
+import { type AlertingRule, type RuleSet, recordingsRead } from './rule_set.ts';
 import { partsIn } from './stretch/parts.ts';
 import { unitOf } from './unit.ts';
 
@@ -87,14 +87,11 @@ function read(expr: string, rules?: RuleSet): Reading {
   const own = readExpression(expr);
   // The loop also visits what it adds, and each expression once, even in a cycle.
   const expressions = new Set([own]);
-  const metrics = new Set<string>();
   for (const expression of expressions)
-    for (const { name } of selectorsOf(expression)) {
-      if (name === null || metrics.has(name)) continue;
-      metrics.add(name);
-      for (const recording of rules?.recordings.get(name) ?? []) expressions.add(recording.expression);
-    }
+    for (const selector of selectorsOf(expression))
+      for (const recording of rules ? recordingsRead(selector, rules) : []) expressions.add(recording.expression);
   const selectors = [...expressions].flatMap((expression) => selectorsOf(expression));
+  const metrics = new Set(selectors.flatMap(({ name }) => name ?? []));
   const checkers = selectors
     .filter(({ name }) => name?.startsWith('gameday_'))
     .flatMap(({ matchers }) => matchers.filter(({ label, operator }) => label === 'checker' && operator === '='))

@@ -6,6 +6,7 @@ import { parsePrometheusDuration } from '../../model/duration.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { type Expression, readExpression, type Selector, selectorsOf, unsupportedInRangeQuery } from './expression.ts';
 import { type FileGroup, type RuleFile, type RuleSource, readRuleFile, refuseMistakes } from './file.ts';
+import { meets } from './matching.ts';
 import { evidenceQueries, measuredQueries } from './required_series.ts';
 
 export interface RuleGroup {
@@ -154,10 +155,7 @@ const CHAIN_MAX = 100;
 
 type Analysis<Result> = (rule: Rule, rules: RuleSet) => Result;
 
-/**
- * Memoizes an analysis for each rule of a set. If many services record the same names, every alert depends on all of
- * their rules.
- */
+/** Memoizes an analysis for each rule of a set, since many alerts may depend on one recording rule. */
 function memoize<Result>(analyse: Analysis<Result>): Analysis<Result> {
   const sets = new WeakMap<RuleSet, WeakMap<Rule, Result>>();
   return (rule, rules) => {
@@ -173,17 +171,17 @@ export const dependencies = memoize(findDependencies);
 
 function findDependencies(rule: Rule, rules: RuleSet): readonly RecordingRule[] {
   const ordered = new Set<RecordingRule>();
-  const finished = new Set<string | null>();
+  const finished = new Set<string>();
   const visit = (current: Rule, path: readonly Rule[]): void => {
     for (const selector of selectorsOf(current.expression)) {
-      if (finished.has(selector.name)) continue;
+      if (finished.has(selector.text)) continue;
       for (const next of recordingsRead(selector, rules)) {
         if (ordered.has(next)) continue;
         checkStep(path, next);
         visit(next, [...path, next]);
         ordered.add(next);
       }
-      finished.add(selector.name);
+      finished.add(selector.text);
     }
   };
   visit(rule, [rule]);
@@ -203,8 +201,19 @@ function checkStep(path: readonly Rule[], next: RecordingRule): void {
     );
 }
 
-function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingRule[] {
-  return (selector.name === null ? undefined : rules.recordings.get(selector.name)) ?? [];
+/** Whether no label that the rule sets contradicts the selector. */
+export function mayRecord({ labels }: RecordingRule, { matchers }: Selector): boolean {
+  return matchers.every((matcher) => !Object.hasOwn(labels, matcher.label) || meets(labels, matcher));
+}
+
+/**
+ * Returns the rules whose results the selector may match. If it contradicts every rule of its name, it gets them all, since
+ * their results show what is wrong with it.
+ */
+export function recordingsRead(selector: Selector, rules: RuleSet): readonly RecordingRule[] {
+  const named = rules.recordings.get(selector.name ?? '') ?? [];
+  const fitting = named.filter((rule) => mayRecord(rule, selector));
+  return fitting.length > 0 ? fitting : named;
 }
 
 /**
@@ -284,13 +293,13 @@ export const neededSelectors = memoize(findNeededSelectors);
 
 function findNeededSelectors(rule: Rule, rules: RuleSet): readonly Selector[] {
   const found = new Map<string, Selector>();
-  const followed = new Set<string | null>();
+  const followed = new Set<string>();
   const visit = (current: Rule): void => {
     for (const selector of selectorsOf(current.expression)) {
       if (!selector.required) continue;
       found.set(selector.text + selector.range + selector.offset, selector);
-      if (followed.has(selector.name)) continue;
-      followed.add(selector.name);
+      if (followed.has(selector.text)) continue;
+      followed.add(selector.text);
       for (const recording of recordingsRead(selector, rules)) visit(recording);
     }
   };

@@ -2,11 +2,12 @@
  * Prometheus' HTTP API, as far as the orchestrator uses it. https://prometheus.io/docs/prometheus/latest/querying/api/
  */
 
-import type { Agent } from 'undici';
+import type { Agent, request } from 'undici';
 import { parseJson } from '../../../basics/or_undefined.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import type { Grid } from '../../model/verdict.ts';
 import { tlsMistake } from '../trust.ts';
+import { withoutInnerSeries } from './matrix_stream.ts';
 import { joined, piecesOf } from './pieces.ts';
 
 /**
@@ -59,6 +60,10 @@ interface RawSeries {
   readonly histogram?: [number, NativeHistogram];
 }
 
+type Convert<T> = (series: MatrixSeries) => T;
+/** Reads the body of a response. */
+type Read = (body: AsyncIterable<Uint8Array>) => Promise<string>;
+
 /** What Prometheus may spend on a query that nobody has checked. */
 export interface QueryLimits {
   /** Further series are left out of the result. */
@@ -68,6 +73,8 @@ export interface QueryLimits {
 
 /** Prometheus' error for a query that would hold more than `--query.max-samples`, 50 million by default. */
 const TOO_MANY_SAMPLES = /would load too many samples/;
+
+const FORM_HEADERS = { 'content-type': 'application/x-www-form-urlencoded' };
 
 export const WRITE_HEADERS = {
   'content-type': 'application/x-protobuf',
@@ -98,7 +105,7 @@ export class PromApi {
   readonly #whole: boolean;
   // The client has its own agent, so that requests on loopback never go through a proxy from the environment.
   // The first request creates it, because undici takes long to load.
-  #agent: Promise<Agent> | undefined;
+  #client: Promise<{ request: typeof request; dispatcher: Agent }> | undefined;
 
   /**
    * @param o `headers` are sent with every request, for example for authorization. `whole` refuses a response with a
@@ -122,12 +129,15 @@ export class PromApi {
 
   /** Closes the connections. */
   async close(): Promise<void> {
-    await (await this.#ownAgent()).destroy();
+    await (await this.#ownClient()).dispatcher.destroy();
   }
 
-  #ownAgent(): Promise<Agent> {
-    this.#agent ??= import('undici').then(({ Agent }) => new Agent({ connections: 8 }));
-    return this.#agent;
+  #ownClient() {
+    this.#client ??= import('undici').then(({ Agent, request }) => ({
+      request,
+      dispatcher: new Agent({ connections: 8 }),
+    }));
+    return this.#client;
   }
 
   /** Runs an instant query. `timeMs` defaults to now. */
@@ -155,41 +165,57 @@ export class PromApi {
   }
 
   /** Runs a range query at the times of the grid. A grid that is too long for one request is queried in pieces. */
-  async queryRange(expr: string, grid: Grid, limits?: QueryLimits): Promise<MatrixSeries[]> {
-    return this.#inPieces(expr, piecesOf(grid), limits);
+  queryRange(expr: string, grid: Grid, limits?: QueryLimits): Promise<MatrixSeries[]> {
+    return this.#inPieces(expr, piecesOf(grid), (series) => series, limits);
   }
 
-  async #inPieces(expr: string, pieces: readonly Grid[], limits?: QueryLimits): Promise<MatrixSeries[]> {
+  /** Like `queryRange`, but converts each series as it arrives, so that a large result is not held twice. */
+  mapRange<T>(expr: string, grid: Grid, convert: Convert<T>): Promise<T[]> {
+    return this.#inPieces(expr, piecesOf(grid), convert);
+  }
+
+  async #inPieces<T>(expr: string, pieces: readonly Grid[], convert: Convert<T>, limits?: QueryLimits): Promise<T[]> {
+    if (pieces.length === 1) return this.#range(expr, pieces[0]!, convert, limits);
     const results: MatrixSeries[][] = [];
-    for (const piece of pieces) results.push(await this.#range(expr, piece, limits));
-    return joined(results);
+    for (const piece of pieces) results.push(await this.#range(expr, piece, (series) => series, limits));
+    return joined(results).map((series) => convert(series));
   }
 
   /**
    * Queries the grid in one request. If Prometheus refuses to load that many samples at once, each half is queried
    * separately.
    */
-  async #range(expr: string, grid: Grid, limits?: QueryLimits): Promise<MatrixSeries[]> {
+  async #range<T>(expr: string, grid: Grid, convert: Convert<T>, limits?: QueryLimits): Promise<T[]> {
     const { fromMs, toMs, stepMs } = grid;
     const times = { start: String(fromMs / 1000), end: String(toMs / 1000), step: String(stepMs / 1000) };
     const bounds = limits && { limit: String(limits.series), timeout: `${Math.ceil(limits.timeoutMs)}ms` };
+    const inner: T[] = [];
+    const read: Read = (body) =>
+      withoutInnerSeries(body, (text) => inner.push(convert(matrixSeries(JSON.parse(text)))));
     try {
-      const { result } = await this.#post<{ result: RawSeries[] }>('query_range', { query: expr, ...times, ...bounds });
-      return result.map(matrixSeries);
+      const form = { query: expr, ...times, ...bounds };
+      const { result } = await this.#post<{ result: RawSeries[] }>('query_range', form, read);
+      const outer = result.map((raw) => convert(matrixSeries(raw)));
+      return outer.slice(0, 1).concat(inner, outer.slice(1));
     } catch (error) {
       const halves = piecesOf(grid, Math.ceil(((toMs - fromMs) / stepMs + 1) / 2));
       const isTooLarge = hasCode(error, 'QUERY_FAILED') && TOO_MANY_SAMPLES.test(error.message);
       if (!isTooLarge || limits || halves.length < 2 || readsWholeRange(expr)) throw error;
-      return this.#inPieces(expr, halves);
+      return this.#inPieces(expr, halves, convert);
     }
   }
 
-  /** Returns the label sets of the series that match any of the selectors in the window. */
-  async series(selectors: readonly string[], fromMs: number, toMs: number): Promise<Record<string, string>[]> {
+  /**
+   * Returns the label sets of the series that match any of the selectors in the window.
+   * @param limit so many are enough; an older server returns all
+   */
+  async series(selectors: readonly string[], fromMs: number, toMs: number, limit?: number) {
     const body = new URLSearchParams(selectors.map((selector): [string, string] => ['match[]', selector]));
     body.set('start', String(fromMs / 1000));
     body.set('end', String(toMs / 1000));
-    return this.#call('series', body);
+    // A result that is cut off comes with a warning, which could not be told from one about missing series.
+    if (limit !== undefined && !this.#whole) body.set('limit', String(limit));
+    return this.#call<Record<string, string>[]>('series', body);
   }
 
   async labels(): Promise<string[]> {
@@ -228,17 +254,17 @@ export class PromApi {
       throw new GamedayError('QUERY_FAILED', `Prometheus refused recomputed samples (${status}): ${text.trim()}`);
   }
 
-  #post<T>(path: string, body: Record<string, string>): Promise<T> {
+  #post<T>(path: string, body: Record<string, string>, read?: Read): Promise<T> {
     // Bypass VictoriaMetrics' cache, which shifts query times to get more hits and leaves out the last 30 s.
-    return this.#call(path, new URLSearchParams({ ...body, ...(this.#whole ? { nocache: '1' } : {}) }));
+    return this.#call(path, new URLSearchParams({ ...body, ...(this.#whole ? { nocache: '1' } : {}) }), read);
   }
 
   /** Calls the API with POST if there is a form, and otherwise with GET. */
-  async #call<T>(path: string, form?: URLSearchParams): Promise<T> {
+  async #call<T>(path: string, form?: URLSearchParams, read?: Read): Promise<T> {
     const { status, text } =
       form === undefined
         ? await this.#send(path, 'GET', {})
-        : await this.#send(path, 'POST', { 'content-type': 'application/x-www-form-urlencoded' }, form.toString());
+        : await this.#send(path, 'POST', FORM_HEADERS, form.toString(), read);
     if (status === 401 || status === 403) throw this.#refused(status);
     const answer = parsedAnswer<T>(text);
     if (answer === null) {
@@ -293,10 +319,11 @@ export class PromApi {
     method: 'GET' | 'POST',
     headers: Record<string, string>,
     body?: string | Uint8Array,
+    read?: Read,
   ): Promise<{ status: number; text: string }> {
     const query = this.#query === '' ? '' : `${path.includes('?') ? '&' : '?'}${this.#query}`;
     try {
-      const [{ request }, dispatcher] = await Promise.all([import('undici'), this.#ownAgent()]);
+      const { request, dispatcher } = await this.#ownClient();
       const response = await request(`${this.#url}/api/v1/${path}${query}`, {
         method,
         headers: { ...headers, ...this.#headers },
@@ -305,7 +332,7 @@ export class PromApi {
         headersTimeout: this.#timeoutMs,
         bodyTimeout: this.#timeoutMs,
       });
-      return { status: response.statusCode, text: await response.body.text() };
+      return { status: response.statusCode, text: await (read?.(response.body) ?? response.body.text()) };
     } catch (cause) {
       const { code = '', message = String(cause) } = cause as NodeJS.ErrnoException;
       const mistake = tlsMistake(cause);

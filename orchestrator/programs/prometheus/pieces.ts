@@ -49,7 +49,7 @@ export function joined<Point, Histogram>(pieces: readonly Series<Point, Histogra
 
 /** Returns a key that is equal for equal label sets, whatever their order. */
 export function keyOf(labels: Readonly<Record<string, string>>): string {
-  return JSON.stringify(Object.entries(labels).sort());
+  return JSON.stringify(Object.entries(labels).sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
 /** Whether two series have the same value for each label that both have, apart from the metric's name. */

@@ -1,6 +1,5 @@
 /** Finds the system's own alerts whose results say nothing, since a rule has a dead end or the run lacks its series. */
 
-import { mapConcurrently } from '../../../basics/map_concurrently.ts';
 import { readExpression, type Selector } from '../../inputs/rules/expression.ts';
 import { notJudgedLine } from '../../inputs/rules/lacks.ts';
 import { type AlertingRule, checkJudgeable, type RuleSet, rawSelectors } from '../../inputs/rules/rule_set.ts';
@@ -13,7 +12,7 @@ import { decisiveLack, type Run, storeReason } from '../left_out.ts';
 import { judgedExpression } from '../materialise.ts';
 import type { MetricFacts } from '../metrics/check.ts';
 import { isFrom, lossesAmong, Pushes, pushObjection, SDK_INTERVAL_MS } from '../pushes.ts';
-import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
+import { mapRules, type RuleReader, tolerated } from '../rule_reader.ts';
 import { clusterReason } from './cluster.ts';
 import { findDeadEnd } from './find.ts';
 import { SEVERAL_MATCHES } from './joins.ts';
@@ -39,7 +38,7 @@ export async function findBlind(
   results: readonly CriterionResult[],
   { reader, record, teamRules, idle, metrics, ifFaultsLasted }: BlindOptions,
 ): Promise<ReadonlyMap<CriterionResult, Change>> {
-  const { api, rules, run } = reader.options;
+  const { api, rules, run, onProgress } = reader.options;
   const ownRules = ({ alert }: CriterionResult) => (rules.alerts.get(alert) ?? []).filter(isOwnRule);
   const applies = ({ alert }: CriterionResult) => !record.scenario.inapplicable?.some((each) => each.alert === alert);
   const asked = results.filter((result) => ownRules(result).length > 0 && applies(result));
@@ -60,7 +59,7 @@ export async function findBlind(
   });
   const changes = new Map<CriterionResult, Change>();
   const ofCluster = new Set<CriterionResult>();
-  await mapConcurrently(asked, RULES_AT_ONCE, async (result) => {
+  await mapRules('looking for alerts that cannot fire', asked, onProgress, async (result) => {
     const lack = record.deadMonitors && (await byCluster(result, ownRules(result), rules, probe));
     if (lack) ofCluster.add(result);
     const change = lack ?? (await byDeadEnd(result, rules, probe, around(result), run));
@@ -70,7 +69,8 @@ export async function findBlind(
   if (asked.length === 0 || record.observed !== undefined) return changes;
   const judged = results.filter((each) => (changes.get(each)?.result ?? each.result) !== 'inconclusive');
   const had = { probe, sources: await readSources(api, record, rules), rules, idle, judged: judged.flatMap(ownRules) };
-  for (const result of asked.filter((each) => !ofCluster.has(each))) {
+  const rest = asked.filter((each) => !ofCluster.has(each));
+  await mapRules('looking for series that alerts lack', rest, onProgress, async (result) => {
     const own = ownRules(result);
     const other = changes.has(result)
       ? undefined
@@ -79,7 +79,7 @@ export async function findBlind(
     if (reason) changes.set(result, { ...undecided(reason), excuse: 'left out', subjects: undefined });
     else if (result.result === 'fail' && result.firing.length > 0)
       changes.set(result, await whyMisfired(result, own, probe, around(result)));
-  }
+  });
   return changes;
 }
 

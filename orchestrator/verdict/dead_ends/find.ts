@@ -18,9 +18,8 @@ import {
   textOf,
 } from '../../inputs/rules/expression.ts';
 import { OF_THE_RUN } from '../../inputs/rules/lacks.ts';
-import { meets } from '../../inputs/rules/matching.ts';
 import { isScalar } from '../../inputs/rules/required_series.ts';
-import type { RecordingRule } from '../../inputs/rules/rule_set.ts';
+import { mayRecord, type RecordingRule } from '../../inputs/rules/rule_set.ts';
 import { isZero, type Part, partsIn } from '../../inputs/rules/stretch/parts.ts';
 import type { DeadEnd } from '../../model/verdict.ts';
 import { tolerated } from '../rule_reader.ts';
@@ -220,9 +219,8 @@ class Search {
 
 /** The rules that record the selector's metric, without those whose own labels contradict it. */
 function fittingRecordings(site: Site): RecordingRule[] {
-  const { name, matchers } = selectorsIn(site)[0]!;
-  const rules = site.recordings?.get(name ?? '') ?? [];
-  return rules.filter(({ labels }) => matchers.every((each) => !(each.label in labels) || meets(labels, each)));
+  const selector = selectorsIn(site)[0]!;
+  return site.recordings?.get(selector.name ?? '')?.filter((rule) => mayRecord(rule, selector)) ?? [];
 }
 
 async function wrongSelector(site: Site): Promise<Found | undefined> {

@@ -50,7 +50,9 @@ export class Probe {
   }
 
   async hasSeries(selector: string): Promise<boolean> {
-    return (await this.series(selector)).length > 0;
+    const { api, span } = this.#options;
+    const ask = () => api.series([this.#rewritten(selector)], span.from, span.to, 1);
+    return (await this.#once(`any ${selector}`, ask)).length > 0;
   }
 
   /** The label sets that an instant vector had at any time of the span. */

@@ -15,9 +15,10 @@ import { lengthOf, longest } from '../../model/spans.ts';
 import type { AlertIfFaultLasted, CriterionResult, LastingFault } from '../../model/verdict.ts';
 import type { AlertLife } from '../alert_state.ts';
 import { distinguishingLabels, judgeAlert, type QueriedRule } from '../evaluate.ts';
+import type { FaultWindow } from '../inputs.ts';
 import { losingFault, windowsFor } from '../permanent_faults.ts';
 import { Pushes } from '../pushes.ts';
-import { RULES_AT_ONCE, type RuleReader, tolerated } from '../rule_reader.ts';
+import { mapRules, type RuleReader, tolerated } from '../rule_reader.ts';
 import { type Answer, answerFor, type Decision, decide, ifFaultLasted } from './decision.ts';
 import { Forecast, type Surroundings } from './forecast.ts';
 import { Measured } from './measured.ts';
@@ -85,8 +86,32 @@ export class Lengthened {
     );
   }
 
-  /** Judges a criterion whose alert has a rule. */
-  async judge(criterion: Criterion): Promise<CriterionResult> {
+  /**
+   * Judges criteria whose alerts have rules. An alert's series are dropped as soon as all is known about it.
+   * @param asksFaults whether to say for each injected fault what each of the system's own alerts would do if it lasted
+   */
+  async judgeAll(criteria: readonly Criterion[], asksFaults: boolean) {
+    const { rules, run, onProgress } = this.#reader.options;
+    const faults = asksFaults ? [...Map.groupBy(run.faults, ({ name }) => name)] : [];
+    const results = new Map<Criterion, CriterionResult>();
+    const ofAlert = Map.groupBy(criteria, ({ alert }) => alert);
+    const pages = (named: readonly AlertingRule[]) => asksFaults && named.some(canPage);
+    const asked = [...rules.alerts].filter(([alert, named]) => ofAlert.has(alert) || pages(named));
+    const lasted = await mapRules('extrapolating alerts', asked, onProgress, async ([alert, named]) => {
+      for (const criterion of ofAlert.get(alert) ?? []) results.set(criterion, await this.#judge(criterion));
+      const answers = await mapConcurrently(pages(named) ? faults : [], 1, ([, each]) =>
+        this.#ifFaultLasted(alert, each),
+      );
+      for (const rule of named) this.#prepared.delete(rule);
+      return answers;
+    });
+    const lasting = faults.map(
+      ([fault], i): LastingFault => ({ fault, alerts: lasted.flatMap((each) => each[i] ?? []) }),
+    );
+    return { results, ifFaultsLasted: asksFaults ? lasting : undefined };
+  }
+
+  async #judge(criterion: Criterion): Promise<CriterionResult> {
     const { rules, run } = this.#reader.options;
     const named = rules.alerts.get(criterion.alert)!;
     const all = await Promise.all(named.map((rule) => this.#prepare(rule)));
@@ -106,28 +131,20 @@ export class Lengthened {
     return toResult(asWritten, decision, queried);
   }
 
-  /** Says for each injected fault what each of the system's own alerts would do if it lasted. */
-  async ifFaultsLasted(): Promise<LastingFault[]> {
+  /** Says what an alert would do if the fault of these injections lasted. */
+  async #ifFaultLasted(alert: string, injections: readonly FaultWindow[]): Promise<AlertIfFaultLasted> {
     const { rules, run } = this.#reader.options;
-    const own = [...rules.alerts].filter(([, named]) => named.some(canPage));
-    const lasting: LastingFault[] = [];
-    for (const [name, injections] of Map.groupBy(run.faults, (fault) => fault.name)) {
-      const alerts = await mapConcurrently(own, RULES_AT_ONCE, async ([alert, named]): Promise<AlertIfFaultLasted> => {
-        const answers: Answer[] = [];
-        for (const rule of named) {
-          const { queried, forecast, failure } = await this.#prepare(rule);
-          const { schedule } = forecast ?? this.#around;
-          const situations = injections.map((fault) => faultSituation(fault, schedule));
-          const fullest = longest(situations.map(({ played }) => played));
-          const situation = situations.find(({ played }) => played === fullest) ?? situations[0]!;
-          const outlook = failure ?? (await forecast!.outlook(situation));
-          answers.push(answerFor(queried.rule!, forecast, [{ situation, outlook }], schedule.scrapeMs));
-        }
-        return { alert, ...ifFaultLasted(answers, run) };
-      });
-      lasting.push({ fault: name, alerts });
+    const answers: Answer[] = [];
+    for (const rule of rules.alerts.get(alert)!) {
+      const { queried, forecast, failure } = await this.#prepare(rule);
+      const { schedule } = forecast ?? this.#around;
+      const situations = injections.map((fault) => faultSituation(fault, schedule));
+      const fullest = longest(situations.map(({ played }) => played));
+      const situation = situations.find(({ played }) => played === fullest) ?? situations[0]!;
+      const outlook = failure ?? (await forecast!.outlook(situation));
+      answers.push(answerFor(queried.rule!, forecast, [{ situation, outlook }], schedule.scrapeMs));
     }
-    return lasting;
+    return { alert, ...ifFaultLasted(answers, run) };
   }
 
   get situations(): Situation[] {

@@ -5,7 +5,6 @@ import { parseExpression, parseSelector } from '../../inputs/rules/expression.ts
 import type { AlertingRule } from '../../inputs/rules/rule_set.ts';
 import type { RunRecord } from '../../model/record.ts';
 import type { Span } from '../../model/verdict.ts';
-import type { MatrixSeries } from '../../programs/prometheus/api.ts';
 import { keyOf } from '../../programs/prometheus/pieces.ts';
 import { errorSelector, selectsErrors } from '../dead_ends/outcomes.ts';
 import { type Labels, Probe } from '../dead_ends/probe.ts';
@@ -21,6 +20,7 @@ import { Ticks, type Track, toTracks } from './tracks.ts';
 const IDLE_TICKS = 6;
 /** The longest time without requests that is attributed to k6 starting or ending. */
 const IDLE_MS_MAX = 3000;
+const SHARED_SERIES_MIN = 1000;
 
 /** A selector of errors that the series of other outcomes can stand in for. */
 export interface ErrorsAbsent {
@@ -35,7 +35,7 @@ export class Measured {
   readonly #options: RuleReaderOptions;
   readonly #record: RunRecord;
   readonly #pushers: readonly Pusher[];
-  readonly #series = new Map<string, Promise<MatrixSeries[]>>();
+  readonly #series = new Map<string, Promise<Track[][]>>();
   readonly #probe: Probe;
 
   /**
@@ -77,16 +77,33 @@ export class Measured {
 
   /** Returns the tracks of all series that the selectors match, each once. */
   async tracks(selectors: readonly string[], rated: readonly string[]): Promise<Track[]> {
-    for (const selector of selectors.filter((each) => !this.#series.has(each)))
-      this.#series.set(selector, this.#options.api.queryRange(selector, this.ticks.grid));
-    const found = (await Promise.all(selectors.map((selector) => this.#series.get(selector)!))).flat();
+    const found = await Promise.all([...new Set(selectors)].map((selector) => this.#shared(selector, rated)));
+    if (found.length === 1) return found[0]!.flat();
+    return [...new Map(found.flat().map((parts) => [keyOf(parts[0]!.labels), parts])).values()].flat();
+  }
+
+  /** Only what takes long to read again is kept for other rules, or a rule for each route would keep the whole run. */
+  async #shared(selector: string, rated: readonly string[]): Promise<Track[][]> {
+    const { name } = parseSelector(selector);
+    const key = `${selector} ${rated.filter((each) => each === (name ?? each))}`;
+    const found = await this.#series.getOrInsertComputed(key, () => this.#read(selector, rated));
+    if (found.length < SHARED_SERIES_MIN) this.#series.delete(key);
+    return found;
+  }
+
+  /** Returns the tracks of each series. Series with the same samples, as most buckets have, share their numbers. */
+  #read(selector: string, rated: readonly string[]): Promise<Track[][]> {
     const hints = { isCounter: this.#record.isCounter ?? {}, rated: new Set(rated) };
     const isOfCluster = this.#record.kubernetes !== undefined;
-    const distinct = new Map(found.map((series) => [keyOf(series.labels), series]));
-    return [...distinct.values()].flatMap((series) => {
-      const pusher = this.#pushers.find((each) => isFrom(series.labels, each));
-      const tracks = toTracks(series, this.ticks, hints).map((track) => ({ ...track, isOfCluster }));
-      return tracks.map((track) => (pusher ? asPushed(track, pusher, this.ticks) : withSpreadSteps(track, this.ticks)));
+    const known = new Map<string, Track[]>();
+    return this.#options.api.mapRange(selector, this.ticks.grid, (series) => {
+      const { labels, points, histograms } = series;
+      const convert = () => toTracks(series, this.ticks, hints);
+      const key = `${labels.__name__} ${points.map(([time, value]) => `${this.ticks.at(time)}:${value}`).join()}`;
+      const pusher = this.#pushers.find((each) => isFrom(labels, each));
+      return (histograms.length > 0 ? convert() : known.getOrInsertComputed(key, convert))
+        .map((track) => ({ ...track, labels, isOfCluster }))
+        .map((track) => (pusher ? asPushed(track, pusher, this.ticks) : withSpreadSteps(track, this.ticks)));
     });
   }
 

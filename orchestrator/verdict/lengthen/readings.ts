@@ -124,6 +124,7 @@ function finite(value: number): number {
 
 /** Drops the digits in which differences of equal increments vary. */
 function rounded(value: number): number {
+  if (Number.isInteger(value) && Math.abs(value) < 1e8) return value || 0;
   return Math.abs(value) < 1e-9 ? 0 : Number(value.toPrecision(8));
 }
 

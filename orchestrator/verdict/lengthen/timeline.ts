@@ -141,6 +141,7 @@ class Player {
     if (isSetNow) return values[source]!;
     const before = wasSetBefore ? values[to]! : this.#valueAtBegin + repetitions * (totals[to]! - totals[from]!);
     // Rounding must not make a counter fall by its last digit, which would be a reset.
-    return Number((before + (totals[source]! - totals[from]!)).toPrecision(14));
+    const total = before + (totals[source]! - totals[from]!);
+    return Number.isInteger(total) && total < 1e14 ? total : Number(total.toPrecision(14));
   }
 }

@@ -147,5 +147,7 @@ export function familyOf({ labels: { __name__: name = '', le: _, ...labels } }: 
 
 /** The increments of a counter in the ticks after `from`, up to and including `to`. */
 export function increments({ totals }: Track, from: number, to: number): number[] {
-  return Array.from({ length: to - from }, (_, i) => totals[from + i + 1]! - totals[from + i]!);
+  const gains: number[] = [];
+  for (let tick = from; tick < to; tick++) gains.push(totals[tick + 1]! - totals[tick]!);
+  return gains;
 }

@@ -21,7 +21,7 @@ import { type Layout, type Subject, thinned } from './layout.ts';
 import { continuedSeries } from './timeline.ts';
 import type { Track } from './tracks.ts';
 
-/** The most samples of one continuation. They take a few seconds to write. */
+/** The most samples of one continuation, before any are added up. They take a few seconds to write. */
 const SAMPLES_MAX = 3_000_000;
 
 export interface TrialOptions {
@@ -31,6 +31,8 @@ export interface TrialOptions {
   readonly objectives: RunFacts['objectives'];
   /** Gives the time between two scrapes of a series at home. */
   readonly scrapeMsOf: (track: Track) => number;
+  /** Gives the tracks that are stored in place of the subject's. */
+  readonly summed: (subject: Subject) => readonly Track[];
 }
 
 /** One series of a comparison, with its limit at each time. */
@@ -66,7 +68,7 @@ export class Trial {
         'EXPRESSION_UNSUPPORTED',
         `its series would need ${Math.ceil(samples / 1e6)} million samples to cover the rule's time range, but the limit is ${SAMPLES_MAX / 1e6} million: mark it \`not_judged\``,
       );
-    await store(continuedSeries(subject.tracks, layout, `${options.name}:`, intervalOf), options.api);
+    await store(continuedSeries(options.summed(subject), layout, `${options.name}:`, intervalOf), options.api);
     return new Trial(subject, layout, options);
   }
 

@@ -1,0 +1,58 @@
+import { expect, test } from '@jest/globals';
+import { stringify } from 'yaml';
+import { parseRules } from '../../inputs/rules/rule_set.ts';
+import type { Subject } from './layout.ts';
+import { summedTracks } from './sums.ts';
+import { Ticks, type Track, toTracks } from './tracks.ts';
+
+const START_MS = 1_700_000_000_000;
+const ticks = new Ticks({ fromMs: START_MS, toMs: START_MS + 2000, stepMs: 1000 });
+
+function trackOf(labels: Track['labels'], values: readonly (number | null)[] = [1, 2, 4]): Track {
+  const points = values.flatMap((value, tick) => (value === null ? [] : [[START_MS + 1000 * tick, value] as const]));
+  const series = { labels: { __name__: 'x_total', ...labels }, points, histograms: [] };
+  return toTracks(series, ticks, { isCounter: {}, rated: new Set() })[0]!;
+}
+
+/** 50 replicas with three codes each. */
+const FLEET = Array.from({ length: 50 }, (_, instance) =>
+  ['200', '204', '500'].map((code) => trackOf({ instance: `${instance}`, code })),
+).flat();
+
+function stored(expr: string, tracks = FLEET, intervalOf = (_: Track) => 15_000): Track[] {
+  const recording = { record: 'job:x:rate5m', expr: 'sum(rate(x_total[5m]))' };
+  const text = stringify({ groups: [{ name: 'g', rules: [recording, { alert: 'A', expr }] }] });
+  const rules = parseRules([{ name: 'a/b.yml', text }], 1000);
+  return summedTracks({ tracks, rules, rule: rules.alerts.get('A')![0]! } as unknown as Subject, intervalOf);
+}
+
+test.each([
+  ['sum(rate(x_total[5m]))', 1],
+  ['job:x:rate5m', 1],
+  ['sum((increase(x_total[5m] offset 1m)))', 1],
+  ['sum(rate(x_total{code=~"5.."}[5m])) / sum(rate(x_total[5m]))', 2],
+  ['sum by (code) (rate(x_total[5m]))', 3],
+  ['sum without (code) (rate(x_total[5m]))', 50],
+  ['sum by (code) (rate(x_total[5m])) > on () group_left sum by (instance) (rate(x_total[5m]))', 150],
+  ['job:x:rate5m / count(x_total)', 150],
+  ['max(rate(x_total[5m]))', 150],
+  ['avg(rate(x_total[5m]))', 150],
+  ['sum(rate(x_total[5m]) > 1)', 150],
+  ['sum(changes(x_total[5m]))', 150],
+  ['sum(rate(x_total[5m:]))', 150],
+  ['rate(x_total[5m])', 150],
+])('%s needs %d of 150 series', (expr, count) => {
+  expect(stored(expr)).toHaveLength(count);
+});
+
+test('a sum has the counts of all its series, and leaves those as they are', () => {
+  const [sum] = stored('job:x:rate5m');
+  expect([...sum!.values, ...sum!.totals]).toEqual([150, 300, 600, 0, 150, 450]);
+  expect([...FLEET[0]!.values]).toEqual([1, 2, 4]);
+});
+
+test('a series stays apart if it is reset, missing at other times, or scraped at another interval', () => {
+  const others = [trackOf({ a: '1' }, [5, 1, 2]), trackOf({ a: '2' }, [1, null, 2]), trackOf({ job: 'slow' })];
+  const intervalOf = ({ labels }: Track) => (labels.job === 'slow' ? 60_000 : 15_000);
+  expect(stored('job:x:rate5m', [...FLEET, ...others], intervalOf).slice(1)).toEqual(others);
+});
