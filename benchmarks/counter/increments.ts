@@ -7,7 +7,10 @@ import { operationsPerSecond } from './in_process/rates.ts';
 import type { Nodes } from './in_process/stream.ts';
 import type { CounterPlan } from './plan.ts';
 
-export const ONE_BY_ONE = 'durable_increments_one_by_one_per_second';
+const ONE_BY_ONE = 'durable_increments_one_by_one_per_second';
+const LIMIT_STORED = 'limit_stored_per_second';
+const LIMIT_READ_BACK = 'limit_read_back_per_second';
+export const ONE_BY_ONE_METRICS = [ONE_BY_ONE, LIMIT_STORED, LIMIT_READ_BACK];
 export const MANY_AT_ONCE = 'durable_increments_per_second';
 
 const OWN = "JetStream's counters";
@@ -41,8 +44,8 @@ export async function measureOneByOne(plan: CounterPlan, nodes: Nodes, server: s
   return {
     metrics: [
       metric,
-      beside('limit_stored_per_second', median(stored), 'messages/s', OWN, median(theirs)),
-      beside('limit_read_back_per_second', median(readBack), 'messages/s', OWN, median(theirs)),
+      beside(LIMIT_STORED, median(stored), 'messages/s', OWN, median(theirs)),
+      beside(LIMIT_READ_BACK, median(readBack), 'messages/s', OWN, median(theirs)),
     ],
     notes: [
       `one by one: one client on either side, one increment per message; medians of ${ours.length} turns of ${TURN_SECONDS * 1000} ms, half of which have a ratio of ${middleHalf}. Three nodes in the client's process read each message, and nobody reads JetStream's counters`,

@@ -3,13 +3,13 @@
 import type { Metric } from '../../orchestrator/model/benchmark.ts';
 import { alone, beside, type Findings } from '../bench.ts';
 import { messageLatencies, Nodes, type Quantiles } from './in_process/stream.ts';
-import { MANY_AT_ONCE, measureManyAtOnce, measureOneByOne, ONE_BY_ONE } from './increments.ts';
+import { MANY_AT_ONCE, measureManyAtOnce, measureOneByOne, ONE_BY_ONE_METRICS } from './increments.ts';
 import { type CounterPlan, startServer } from './plan.ts';
 
 const WAYS = ['core_publish', 'core_publish_flush', 'jetstream_acknowledgement'] as const;
 const QUANTILES = ['p50', 'p95', 'p99'] as const;
 const LATENCIES = WAYS.flatMap((way) => QUANTILES.map((quantile) => `${way}_${quantile}_seconds`));
-export const MESSAGE_METRICS = [...LATENCIES, MANY_AT_ONCE, ONE_BY_ONE, 'convergence_p99_seconds'];
+export const MESSAGE_METRICS = [...LATENCIES, MANY_AT_ONCE, ...ONE_BY_ONE_METRICS, 'convergence_p99_seconds'];
 
 /** AEGIS Node's published measurement: core publishes of 100 messages. */
 const PUBLISHED: Quantiles = { p50: 45.69e-6, p95: 68.259e-6, p99: 81.459e-6 };
@@ -31,7 +31,7 @@ export async function measureMessages(plan: CounterPlan): Promise<Findings> {
   await using nodes = await Nodes.open(3, server.address, server.directory);
   const increments: Findings[] = [];
   if (wants(MANY_AT_ONCE)) increments.push(await measureManyAtOnce(plan, nodes, server.address));
-  if (wants(ONE_BY_ONE)) increments.push(await measureOneByOne(plan, nodes, server.address));
+  if (ONE_BY_ONE_METRICS.some(wants)) increments.push(await measureOneByOne(plan, nodes, server.address));
   metrics.push(...increments.flatMap((each) => each.metrics));
   if (wants('convergence_p99_seconds')) {
     context.onProgress('how soon three nodes agree');
