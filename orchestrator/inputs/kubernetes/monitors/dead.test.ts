@@ -103,3 +103,20 @@ test("a monitor for another chart's Service is not dead because a Service has a 
   expect(beside({ app: 'shop-web' })).toMatchObject([{ isDead: true }]);
   expect(beside({ app: 'web', tier: 'front' })).toMatchObject([{ isDead: true }]);
 });
+
+test.each([
+  ['keycloak', { app: 'keycloak' }, false],
+  ['api-billing', { app: 'billing' }, false],
+  ['shop-sso-monitor', { 'app.kubernetes.io/name': 'dex' }, false],
+  ['metrics', { app: 'redis' }, false],
+  ['billing', { app: 'billing', tier: 'web' }, false],
+  ['api-monitor', { app: 'backend' }, true],
+  ['shop-servicemonitor', { app: 'backend' }, true],
+  ['main', { app: 'apj' }, true],
+  ['main', { ap: 'api' }, true],
+])("whether a chart's only monitor %s, which selects %j, is dead: %s", (name, labels, isDead) => {
+  const own = { app: 'api', tier: 'web' };
+  const objects = [deployment('api', own), service('api', {}, own)];
+  for (const monitor of [serviceMonitor, podMonitor])
+    expect(mistakesIn([...objects, { ...monitor(selecting(labels)), metadata: { name } }])).toMatchObject([{ isDead }]);
+});

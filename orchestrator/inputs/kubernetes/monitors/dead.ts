@@ -3,10 +3,12 @@
  * one is only called dead if the chart has what it nearly selects. Pure.
  */
 
+import { distance } from 'fastest-levenshtein';
 import type { Pod, Service } from 'kubernetes-types/core/v1.d.ts';
 import type { KubernetesChart } from '../../../../api/kubernetes.ts';
 import { listText } from '../../../../basics/list_text.ts';
 import { type Labels, type Named, selects } from '../../../model/kubernetes.ts';
+import { hasBackingName } from '../../compose/roles.ts';
 import type { Rendered } from '../render.ts';
 import { jobOf, type Monitor, monitorsOf } from './jobs.ts';
 import { madeUpCluster } from './made_up.ts';
@@ -39,6 +41,9 @@ interface Surroundings extends Discoverable {
 /** The ports of the proxies that service meshes add to a pod. */
 const INJECTED_PORT = /envoy|istio|linkerd|dapr/;
 const RELEASE_LABEL = /(^|\/)(instance|release)$/;
+const NAME_LABEL = /(^|\/)(name|app|k8s-app)$/;
+/** Matches the words of a monitor's name that do not say what it watches. */
+const MONITOR_WORD = /monitor|metric|prom|scrap|^(service|svc|pods?|[sp]m|app|http)$/;
 /** The API groups whose objects are known to make no Service and no pod of another kind. */
 const PLAIN_GROUP = /^(v1$|apps\/|batch\/|policy\/|autoscaling\/)|\.k8s\.io\//;
 
@@ -111,11 +116,23 @@ function wrongLabels(monitor: Monitor, candidates: readonly Chosen[], around: Su
   const wanted = [...pairs(selector.matchLabels), ...(expressions ?? [])].join(', ').trim();
   const noun = nearest.kind === 'Pod' ? 'pod' : 'Service';
   const cause = `it selects ${wanted}, which no ${noun} has. ${adviceFor(nearest, selector.matchLabels)}`;
-  const isOfOtherRelease = Object.entries(selector.matchLabels ?? {}).some(
-    ([key, value]) => RELEASE_LABEL.test(key) && value !== around.rendered.release,
-  );
-  const isDead = related.length > 0 || (around.scraped.size === 0 && !isOfOtherRelease);
+  const isDead = related.length > 0 || (around.scraped.size === 0 && isNamedAfter(monitor, nearest, around.rendered));
   return isDead ? { cause, isDead, mended: meantFor(nearest) } : { cause, isDead };
+}
+
+/**
+ * Whether the monitor is for this object, assuming that it is named after what it watches. It is if its name has no word that the
+ * object and the release lack, or if it selects a misspelling. It is not if it selects another release or a well-known server.
+ */
+function isNamedAfter({ name, selector }: Monitor, { metadata }: Chosen, { release, namespace }: Rendered): boolean {
+  const wanted = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => [key, String(value)] as const);
+  const own = [metadata.generateName ?? metadata.name, ...Object.values(metadata.labels ?? {})].map(String);
+  const [, selected = ''] = wanted.find(([key]) => NAME_LABEL.test(key)) ?? wanted[0] ?? [];
+  if (wanted.some(([key, value]) => RELEASE_LABEL.test(key) && value !== release)) return false;
+  if (hasBackingName(selected) && !own.some(hasBackingName)) return false;
+  const words = [release, namespace, ...own].join('-').split(/[-.]/);
+  const isOwnName = name.split(/[-.]/).every((word) => words.includes(word) || MONITOR_WORD.test(word));
+  return isOwnName || own.some((value) => distance(selected, value) <= selected.length / 3);
 }
 
 /** Whether more than the name of a port says that the selector is meant for the object. */
@@ -126,7 +143,11 @@ function isRelated(selector: Monitor['selector'], chosen: Chosen, around: Surrou
     return RELEASE_LABEL.test(key) ? own === wanted : own.includes(wanted) || wanted.includes(own);
   };
   const selectsPods = podsOf(chosen, around).some(({ metadata }) => selects(selector, metadata.labels));
-  return selectsPods || Object.entries(selector.matchLabels ?? {}).some(isSimilar);
+  const wanted = Object.entries(selector.matchLabels ?? {});
+  // Two applications may share a label such as `tier`, so that counts only if the selector names no application.
+  const names = wanted.filter(([key]) => NAME_LABEL.test(key));
+  const telling = names.length > 0 ? [...names, ...wanted.filter(([key]) => RELEASE_LABEL.test(key))] : wanted;
+  return selectsPods || telling.some(isSimilar);
 }
 
 /** Says how the nearest object differs from a selector. */

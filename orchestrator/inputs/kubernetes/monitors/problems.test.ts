@@ -23,8 +23,8 @@ test('a dead monitor is named with its file, and so are rules that nothing deplo
   const manifest = { kubernetes: { path: 'k8s' } } as SystemManifest;
   const cause = 'the Service api has no port named metrics: use http';
   expect((await monitoringProblems(manifest, home)).map(formatProblem)).toEqual([
-    `k8s/monitor.json:1:1: warning: the ServiceMonitor watch scrapes nothing: ${cause}`,
+    `k8s/monitor.json:1:1: warning: the ServiceMonitor metrics scrapes nothing: ${cause}`,
     expect.stringMatching(/^k8s\/forgotten.yaml:1:\d+: warning: the chart deploys none of the alerts/),
   ]);
-  expect(await deadMonitors(manifest, home)).toEqual([{ kind: 'ServiceMonitor', name: 'watch', cause }]);
+  expect(await deadMonitors(manifest, home)).toEqual([{ kind: 'ServiceMonitor', name: 'metrics', cause }]);
 });

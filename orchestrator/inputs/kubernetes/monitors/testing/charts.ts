@@ -18,7 +18,7 @@ export function serviceMonitor(spec: object = {}, metadata: object = {}) {
   return {
     apiVersion: 'monitoring.coreos.com/v1',
     kind: 'ServiceMonitor',
-    metadata: { name: 'watch', ...metadata },
+    metadata: { name: 'metrics', ...metadata },
     spec: { selector: { matchLabels: { app: 'api' } }, endpoints: [{ port: 'http' }], ...spec },
   };
 }
