@@ -10,7 +10,7 @@ import { replaceFile } from '../../files/replace_file.ts';
 import type { KubernetesObject } from '../../model/kubernetes.ts';
 import type { WithValues } from '../../model/parameters.ts';
 import { isRuleText } from '../rules/documents.ts';
-import { type Expression, readExpression, selectorsOf } from '../rules/expression.ts';
+import { isLogQl } from '../rules/expression.ts';
 import { type FileRule, readRuleFile, rulesYaml } from '../rules/file.ts';
 import { obtainRenderers, type Rendered, renderChart, sourceOf } from './render.ts';
 import { chartWith } from './values.ts';
@@ -56,17 +56,14 @@ function filesIn(object: KubernetesObject & Content): MonitoringFile[] {
     const file = { name: `${name}/${key}`, text: String(value) };
     if (isDashboardText(file.text)) return [{ kind: 'dashboards', ...file }];
     const saysLoki = /loki/i.test(JSON.stringify([name, metadata.labels]));
-    return isRuleText(file.text) && !saysLoki && !isLogQl(file) ? [{ kind: 'rules', ...file }] : [];
+    return isRuleText(file.text) && !saysLoki && !isForLoki(file) ? [{ kind: 'rules', ...file }] : [];
   });
 }
 
-/** LogQL is either no PromQL, or names no metric. One such rule among others is a mistake, which must show. */
-function isLogQl(file: Omit<MonitoringFile, 'kind'>): boolean {
-  const expressions = readRuleFile(file).groups.flatMap(({ rules }) => rules.map(({ expr }) => readExpression(expr)));
-  const isOfLogs = (each: Expression) =>
-    each.unreadAt !== undefined ||
-    selectorsOf(each).some(({ name, text }) => name === null && !text.includes('__name__'));
-  return expressions.length > 0 && expressions.every(isOfLogs);
+/** Whether all rules of the file are LogQL. One such rule among rules of Prometheus is a mistake, which must be reported. */
+function isForLoki(file: Omit<MonitoringFile, 'kind'>): boolean {
+  const all = readRuleFile(file).groups.flatMap(({ rules }) => rules);
+  return all.length > 0 && all.every(({ expr }) => isLogQl(expr));
 }
 
 /** Whether the text looks like a dashboard of Grafana with a query of Prometheus. */

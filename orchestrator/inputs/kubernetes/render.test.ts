@@ -87,6 +87,23 @@ describe('plain manifests', () => {
 });
 
 describe('the rules and dashboards of a chart', () => {
+  test.each([
+    ['rate(errors_total[5m] > 0', true],
+    ['sum(rate(errors_total{job="a"}[5m])) >', true],
+    ['rate(errors_total[5m]){job="a"} > 0', true],
+    ['errors_total{job=a} > 0', true],
+    ['rate({"errors.total"}[5m] > 0', true],
+    ['rate({__name__="errors_total"}[5m] > 0', true],
+    ['{job="a"} == 0', true],
+    ['sum by (app) (count_over_time({app="a"} != "debug" [1m])) > 0', false],
+    ['bytes_rate({app="a"} | logfmt [1m]) > 1e6', false],
+    ['quantile_over_time(0.99, {app="a"} | json | unwrap ms [1m]) by (path) > 1', false],
+  ])('whether the only rule of a ConfigMap, %s, is for Prometheus: %s', (expr, isRead) => {
+    const text = JSON.stringify({ groups: [{ name: 'a', rules: [{ alert: 'A', expr }] }] });
+    const objects = [object('ConfigMap', 'rules', { data: { 'rules.yml': text } })];
+    expect(monitoringFiles({ objects, namespace: 'shop' })).toHaveLength(Number(isRead));
+  });
+
   test("are those of PrometheusRules and ConfigMaps, without Loki's and Grafana's rules", () => {
     const data = {
       'rules.yml': 'groups:\n- name: a\n  rules:\n  - { alert: A, expr: up == 0 }',

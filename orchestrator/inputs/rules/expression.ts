@@ -100,6 +100,18 @@ export function readExpression(text: string): Expression {
     : readExpression(`${text.slice(0, from)}(${text.slice(from, to)})${text.slice(to)}`);
 }
 
+/**
+ * Whether the text is a rule of Loki. Each of those passes a selector without a metric name to a function. The parser recovers from
+ * errors, so it finds that selector before a pipeline, too, and does not find one in PromQL that has a syntax error.
+ */
+export function isLogQl(text: string): boolean {
+  const cursor = parseTree(text).cursor();
+  while (cursor.next())
+    if (cursor.name === 'LabelMatchers' && /[(,]$/.test(text.slice(0, cursor.from).trimEnd()))
+      return cursor.node.getChild('QuotedLabelName') === null && !textOf(cursor.node, text).includes('__name__');
+  return false;
+}
+
 /** An empty syntax node. */
 const NOTHING = parser.parse('').topNode;
 
