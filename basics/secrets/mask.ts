@@ -7,8 +7,11 @@
 import type { TextKind } from './secret_patterns.ts';
 import { flagBefore, Secrets } from './secrets.ts';
 
-/** A `history` is masked like `values`, but different secrets get different masks, so that checkers find the same. */
-export type MaskKind = TextKind | 'history';
+/**
+ * A `history` is masked like `values`, and a `label` like a `record`. In both, different secrets get different masks, so that
+ * checkers find the same anomalies and no two series merge.
+ */
+export type MaskKind = TextKind | 'history' | 'label';
 
 /** The secrets belong to the process, as its terminal does: any message may quote any input that was read. */
 let known: Secrets | undefined;
@@ -72,13 +75,13 @@ function maskValue(data: unknown, kind: MaskKind, name: string, copies: Map<obje
 function maskText(text: string, kind: MaskKind, field: string): string {
   const secrets = knownSecrets();
   const found = secrets
-    .find(text, kind === 'history' ? 'values' : kind, field)
+    .find(text, kind === 'history' ? 'values' : kind === 'label' ? 'record' : kind, field)
     .sort((a, b) => a.at - b.at || b.value.length - a.value.length);
   let masked = '';
   for (const { name, value, at } of found) {
     const end = masked.length;
     if (at + value.length <= end) continue;
-    const ending = kind === 'history' ? endingOf(secrets.ordinalOf(value)) : '';
+    const ending = kind === 'history' || kind === 'label' ? endingOf(secrets.ordinalOf(value)) : '';
     const whole = maskOf(value).slice(0, value.length - ending.length) + ending;
     masked += text.slice(end, at) + whole.slice(Math.max(0, end - at));
     if (name !== '') secrets.masked.add(name);

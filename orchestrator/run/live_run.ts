@@ -93,7 +93,7 @@ class LiveRun {
   #sampler: MemberSampler | undefined;
   #members: Cluster['watch'] | undefined;
   /** Set with `--remote-write`. */
-  readonly #copy: RemoteCopy | undefined;
+  #copy: RemoteCopy | undefined;
   readonly #rehearsal: Rehearsal | undefined;
   #statuses: Awaited<ReturnType<typeof serveStatuses>> | undefined;
   #server: MetricsServer | undefined;
@@ -119,7 +119,6 @@ class LiveRun {
     this.#pushes = new Pushes(context);
     this.#scraping = new Scraping(context);
     this.#logClock = new LogClock(join(journal.directory.path, RUN_FILES.logs));
-    this.#copy = options.remoteWrite && new RemoteCopy(options.remoteWrite, journal.directory);
     this.#rehearsal =
       options.routes &&
       new Rehearsal({
@@ -346,6 +345,7 @@ class LiveRun {
     this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
     await this.#pushes.start(receiverPort);
+    this.#copy = await RemoteCopy.start(this.#options.remoteWrite, this.#journal.directory);
     await this.#machine.start();
     if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
   }

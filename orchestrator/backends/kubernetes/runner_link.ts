@@ -96,7 +96,7 @@ export class RunnerLink {
   close(): void {
     this.#closed.abort();
     for (const entrance of this.#entrances.values()) entrance.close();
-    // The configuration has the full address of `--remote-write`. The results have one without secrets.
+    // This is only a mirror of the configuration. The results have the final one.
     rmSync(join(this.#journal.directory.path, RUN_FILES.prometheus), { recursive: true, force: true });
     this.#disconnect();
   }

@@ -1,6 +1,6 @@
 /** Remote write 1.0: protobuf, snappy block format. https://prometheus.io/docs/specs/prw/remote_write_spec/ */
 import protobuf from 'protobufjs';
-import { compress } from 'snappyjs';
+import { compress, uncompress } from 'snappyjs';
 import type { ExponentialHistogram } from './histogram.ts';
 
 /** One sample to write; `stale` marks the end of the series. Times are epoch milliseconds. */
@@ -83,6 +83,31 @@ export function encodeWriteRequest(series: readonly WrittenSeries[]): Uint8Array
     histograms: samples.map((sample) => histogramSample(sample, view)).filter((sample) => sample !== null),
   }));
   return compress(WriteRequest.encode({ timeseries }).finish());
+}
+
+/** The tags of the fields `timeseries`, `labels` and `value`, each of which is inside the one before. */
+const PATH_TO_LABEL_VALUE = [1, 1, 2].map((id) => (id << 3) | 2);
+
+/** Returns the request with each label value masked. A mask is as long as its secret, so all other bytes stay as they are. */
+export function withMaskedLabels(body: Uint8Array, maskOf: (value: string) => string): Uint8Array {
+  const plain = Buffer.from(uncompress(body));
+  const reader = protobuf.Reader.create(plain);
+  let isChanged = false;
+  const visit = (end: number, depth: number): void => {
+    if (depth === PATH_TO_LABEL_VALUE.length) {
+      const value = plain.toString('utf8', reader.pos, end);
+      const masked = maskOf(value);
+      if (masked !== value) isChanged = plain.subarray(reader.pos, end).fill('X').write(masked) > 0;
+      reader.pos = end;
+    }
+    while (reader.pos < end) {
+      const tag = reader.uint32();
+      if (tag === PATH_TO_LABEL_VALUE[depth]) visit(reader.uint32() + reader.pos, depth + 1);
+      else reader.skipType(tag & 7);
+    }
+  };
+  visit(plain.length, 0);
+  return isChanged ? compress(plain) : body;
 }
 
 function floatSample(sample: WrittenSample, view: DataView): { value: Bits; timestamp: number } | null {

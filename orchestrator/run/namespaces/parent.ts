@@ -18,8 +18,8 @@ import { inOwn, type Namespace } from '../../programs/namespaces/own.ts';
 import { type Entrance, openEntrance } from '../../programs/relay.ts';
 import { judgingTools, obtainFor, type RunPlan } from '../conductor.ts';
 import type { Engine, RunRequest } from '../engine.ts';
+import { createForwarder } from '../prometheus/forwarder.ts';
 import { scenarioOfChild, sendResult } from './child.ts';
-import { createForwarder } from './forwarder.ts';
 import { SCENARIO_VARIABLE, type ToChild, type ToParent } from './messages.ts';
 
 export type ParentOptions = Pick<RunRequest, 'remoteWrite' | 'routes' | 'observer'>;

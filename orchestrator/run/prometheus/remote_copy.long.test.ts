@@ -68,7 +68,10 @@ async function run(
     status: 200,
     body: `${exposition()}\nown{run_id="mine"} 1\nk6{run_id="${id}"} 1\n`,
   }));
-  const copy = new RemoteCopy(parseEndpoint(url, '--remote-write', 'GAMEDAY_REMOTE_WRITE', {}), { id, path });
+  const copy = (await RemoteCopy.start(parseEndpoint(url, '--remote-write', 'GAMEDAY_REMOTE_WRITE', {}), {
+    id,
+    path,
+  }))!;
   const document = parseDocument(`
 global: { scrape_interval: 200ms, scrape_timeout: 200ms, evaluation_interval: 200ms, external_labels: { dashboard_base: 'https://grafana/' } }
 rule_files: [rules.yml]
@@ -157,7 +160,7 @@ test('who sends it is said and left nowhere; a receiver that is gone or refuses 
     ['run-401', await refusing(401, 'who is there'), /401 Unauthorized: who is there/],
     ['run-400', await refusing(400, 'out of bounds'), /400 Bad Request: out of bounds/],
     ['run-429', await refusing(429, 'later'), /429 Too Many Requests: later/],
-    ['run-gone', 'http://127.0.0.1:1', /connection refused/],
+    ['run-gone', 'http://127.0.0.1:2', /does not answer: .*ECONNREFUSED/],
   ] as const;
   await Promise.all([
     saysWhoItIs(),

@@ -1,8 +1,16 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { buffer } from 'node:stream/consumers';
 import { expect, jest, test } from '@jest/globals';
+import { uncompress } from 'snappyjs';
+import { Document } from 'yaml';
+import { forgetSecrets, knownSecrets } from '../../../basics/secrets/mask.ts';
 import { parseEndpoint } from '../../programs/prometheus/endpoint.ts';
+import { encodeWriteRequest } from '../../programs/prometheus/remote_write.ts';
 import { RemoteCopy } from './remote_copy.ts';
 
 type Counters = Partial<Record<'total' | 'retried_total' | 'failed_total' | 'pending', number>>;
@@ -42,4 +50,51 @@ test('a batch that is retried while the metrics are read does not count as sent'
     sent: 0,
     missing: 100,
   });
+});
+
+test('the receiver gets masked labels and the credentials, which the configuration lacks, also after a resume', async () => {
+  const requests: { url: string; body: Buffer }[] = [];
+  const receiver = createServer(async (request, response) => {
+    const body = Buffer.from(uncompress(await buffer(request)));
+    if (request.url!.startsWith('/old')) return void response.writeHead(308, { location: '/new' }).end();
+    requests.push({ url: `${request.url} ${request.headers.authorization}`, body });
+    response.writeHead(204).end();
+  });
+  await once(receiver.listen(0, '127.0.0.1'), 'listening');
+  const given = `http://me:pw@127.0.0.1:${(receiver.address() as AddressInfo).port}/old?key=k3y`;
+  const run = { id: 'run', path: mkdtempSync(join(tmpdir(), 'copy-')) };
+  const urlOf = (copy: RemoteCopy) => {
+    const document = new Document({});
+    copy.configure(document);
+    expect(String(document)).not.toMatch(/k3y|pw/);
+    return document.getIn(['remote_write', 0, 'url']) as string;
+  };
+  const bodyWith = (...urls: string[]) =>
+    encodeWriteRequest(urls.map((url) => ({ labels: { __name__: 'a', url }, samples: [{ timeMs: 1, value: 2 }] })));
+  const copy = (await RemoteCopy.start(parseEndpoint(given, '--remote-write', 'GAMEDAY_REMOTE_WRITE', {}), run))!;
+  const resumed = (await RemoteCopy.start(undefined, run))!;
+  try {
+    knownSecrets().add('API_KEY', 'open-sesame');
+    const body = bodyWith(
+      'http://a/open-sesame',
+      'http://a/?token=Zq8xK2vLp0',
+      'http://a/?token=Rt7YwB4nHs',
+      '/?q=tea',
+    );
+    for (const each of [copy, resumed]) await fetch(urlOf(each), { method: 'POST', body: new Uint8Array(body) });
+    const masked = bodyWith(
+      'http://a/REDACTEDXXX',
+      'http://a/?token=REDACTEDX1',
+      'http://a/?token=REDACTEDX2',
+      '/?q=tea',
+    );
+    const expected = { url: `/new Basic ${btoa('me:pw')}`, body: Buffer.from(uncompress(masked)) };
+    expect(requests).toEqual([expected, expected]);
+  } finally {
+    for (const each of [copy, resumed]) each.remove();
+    receiver.close().closeAllConnections();
+    forgetSecrets();
+  }
+  expect(readdirSync(run.path)).toEqual([]);
+  rmSync(run.path, { recursive: true });
 });

@@ -1,13 +1,20 @@
 /**
  * `--remote-write`: streams every sample of the run's Prometheus to another receiver, with the run's id on every
- * series. The run waits for the queue to drain, and then ends each series. The receiver never affects the verdict.
+ * series. They pass through a forwarder, which masks secrets in labels and adds the credentials. The run waits for the
+ * queue to drain, and then ends each series. The receiver never affects the verdict.
  */
 
-import { existsSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { once } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import type { Document } from 'yaml';
+import { parseJson, textOrEmpty } from '../../../basics/or_undefined.ts';
+import { mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { type RemoteWriteRecord, RUN_FILES } from '../../model/record.ts';
@@ -16,6 +23,7 @@ import type { Endpoint } from '../../programs/prometheus/endpoint.ts';
 import type { WrittenSeries } from '../../programs/prometheus/remote_write.ts';
 import { sendSeries } from '../../programs/prometheus/send.ts';
 import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
+import { createForwarder } from './forwarder.ts';
 
 /**
  * The batch size. If a run ends before the queue has drained, it is unknown whether the last batch of each shard
@@ -23,26 +31,50 @@ import { samplesOf, sumOf } from '../../programs/prometheus/text_format.ts';
  */
 const SAMPLES_PER_SEND = 2000;
 const POLL_MS = 50;
+/** The file has the credentials, so its folder is one of the temporary ones that are deleted after a kill, too. */
+const RECEIVER_FILE = '.remote-write-receiver/endpoint.json';
+
+type RunPlace = { readonly id: string; readonly path: string };
 
 export class RemoteCopy {
   readonly #endpoint: Endpoint;
   readonly #runId: string;
   readonly #runDirectory: string;
-  /** A temporary folder for the credentials. The configuration outlives the run, so it holds only their paths. */
-  readonly #secrets: string;
+  /** The same label values recur in every request, so each is masked only once. */
+  readonly #masks = new Map<string, string>();
+  readonly #mask = (value: string) => this.#masks.getOrInsertComputed(value, () => mask(value, 'label'));
+  #forwarder: Server | undefined;
   #isEmpty = false;
 
-  constructor(endpoint: Endpoint, run: { readonly id: string; readonly path: string }) {
+  constructor(endpoint: Endpoint, run: RunPlace) {
     this.#endpoint = endpoint;
     this.#runId = run.id;
     this.#runDirectory = run.path;
-    this.#secrets = mkdtempSync(join(run.path, '.remote-write-'));
+  }
+
+  /** Starts the forwarder. A resumed run finds its receiver, and the port to which its Prometheus sends, in `RECEIVER_FILE`. */
+  static async start(given: Endpoint | undefined, run: RunPlace): Promise<RemoteCopy | undefined> {
+    const file = join(run.path, RECEIVER_FILE);
+    const { endpoint = given, port = 0 } = parseJson<{ endpoint: Endpoint; port: number }>(textOrEmpty(file)) ?? {};
+    if (endpoint === undefined) return undefined;
+    // Like Prometheus, the forwarder trusts the system's certificate authorities.
+    if (endpoint.url.startsWith('https:'))
+      setDefaultCACertificates([...getCACertificates(), ...getCACertificates('system')]);
+    const { withMaskedLabels } = await import('../../programs/prometheus/remote_write.ts');
+    const copy = new RemoteCopy(endpoint, run);
+    const server = createForwarder(endpoint, (body) => withMaskedLabels(body, copy.#mask)).unref();
+    const listen = (wanted: number) => once(server.listen(wanted, '127.0.0.1'), 'listening');
+    await listen(port).catch(() => listen(0));
+    copy.#forwarder = server;
+    mkdirSync(dirname(file), { recursive: true });
+    writeFileSync(file, JSON.stringify({ endpoint, port: copy.#port }), { mode: 0o600 });
+    return copy;
   }
 
   /** Adds the receiver to a Prometheus configuration. */
   configure(document: Document): void {
     const receiver = {
-      url: this.#endpoint.url,
+      url: `http://127.0.0.1:${this.#port}/write`,
       send_native_histograms: true,
       queue_config: {
         batch_send_deadline: '1s',
@@ -64,28 +96,12 @@ export class RemoteCopy {
         // These external labels only serve the links in alerts.
         { action: 'labeldrop', regex: 'dashboard_base|runbook_base' },
       ],
-      ...this.#authorization(),
     };
     document.set('remote_write', document.createNode([receiver]));
   }
 
-  #authorization(): object {
-    const { credentials } = this.#endpoint;
-    if (credentials === null) return {};
-    if (credentials.kind === 'bearer')
-      return { authorization: { credentials_file: this.#secret('token', credentials.token) } };
-    return {
-      basic_auth: {
-        username_file: this.#secret('user', credentials.user),
-        password_file: this.#secret('password', credentials.password),
-      },
-    };
-  }
-
-  #secret(name: string, text: string): string {
-    const file = join(this.#secrets, name);
-    writeFileSync(file, text, { mode: 0o600 });
-    return file;
+  get #port(): number {
+    return (this.#forwarder!.address() as AddressInfo).port;
   }
 
   /**
@@ -122,11 +138,12 @@ export class RemoteCopy {
     }
   }
 
-  /** Returns the labels of a series in the copy. This must do what the relabelling in `configure` does. */
+  /** Returns the labels of a series in the copy. This must do what `configure` and the forwarder do. */
   #copied({ run_id, exported_run_id, dashboard_base: _, runbook_base: __, ...labels }: WrittenSeries['labels']) {
     const own = run_id ?? exported_run_id;
     const exported = own === undefined || own === this.#runId ? undefined : { exported_run_id: own };
-    return { ...labels, ...exported, run_id: this.#runId };
+    const all = Object.entries({ ...labels, ...exported, run_id: this.#runId });
+    return Object.fromEntries(all.map(([name, value]) => [name, this.#mask(value)]));
   }
 
   /** Whether `drain` found that the receiver has taken no sample. */
@@ -158,22 +175,13 @@ export class RemoteCopy {
   async #reason(): Promise<string> {
     const log = await readFile(join(this.#runDirectory, RUN_FILES.logs, 'prometheus.log'), 'utf8').catch(() => '');
     const line = log.split('\n').findLast((text) => /level=(?:WARN|ERROR).*component=remote/.test(text)) ?? '';
-    const error = /\berr="((?:[^"\\]|\\.)*)"/.exec(line)?.[1]?.replaceAll('\\"', '"');
-    return error?.replaceAll(this.#endpoint.url, this.#endpoint.shown) ?? 'too slow; see logs/prometheus.log';
+    return /\berr="((?:[^"\\]|\\.)*)"/.exec(line)?.[1]?.replaceAll('\\"', '"') ?? 'too slow; see logs/prometheus.log';
   }
 
-  /**
-   * Deletes the credentials, and removes the URL's query, which may hold a key, from the configuration and the log.
-   * Call after Prometheus has exited.
-   */
+  /** Stops the forwarder and deletes the credentials. Call after Prometheus has exited. */
   remove(): void {
-    tidyAway(this.#secrets);
-    const { search } = new URL(this.#endpoint.url);
-    if (search === '') return;
-    for (const name of [join(RUN_FILES.prometheus, 'prometheus.yml'), join(RUN_FILES.logs, 'prometheus.log')]) {
-      const file = join(this.#runDirectory, name);
-      if (existsSync(file)) writeFileSync(file, readFileSync(file, 'utf8').replaceAll(search, ''));
-    }
+    this.#forwarder?.close().closeAllConnections();
+    tidyAway(dirname(join(this.#runDirectory, RECEIVER_FILE)));
   }
 }
 
