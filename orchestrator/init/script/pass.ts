@@ -1,7 +1,18 @@
 /** Goes through steps once. Of each, it keeps the first alternative that works, with the places of its values. */
 
 import type { Iteration, Reply } from './client.ts';
-import { alternativesOf, capturedBy, isRead, type LeftOut, nameOf, needsOf, type Step, slotsIn } from './plan.ts';
+import {
+  AROUND_PATH,
+  alternativesOf,
+  capturedBy,
+  isRead,
+  type LeftOut,
+  LOGIN_PAGE,
+  nameOf,
+  needsOf,
+  type Step,
+  slotsIn,
+} from './plan.ts';
 
 export interface PassOptions {
   /** Without it nothing is sent, and each step counts as working. */
@@ -69,7 +80,7 @@ export class Pass {
     if (lacksLogin && isDenied(reply)) return this.#trust(step);
     if (reply.status === 0) this.#silences++;
     const redirect = isLogin && reply.status >= 300 && reply.status < 400 ? reply.status : step.redirect;
-    const failure = failureOf({ ...step, redirect }, reply);
+    const failure = isLogin && reply.status === redirect ? undefined : failureOf(step, reply);
     if (failure !== undefined) return failure;
     const captures = (step.captures ?? []).flatMap(({ name, places }) => {
       const place = iteration.capture(name, places, reply);
@@ -88,13 +99,16 @@ export class Pass {
   }
 }
 
-function failureOf({ redirect, isApi }: Step, { status, headers, text }: Reply): string | undefined {
+function failureOf({ redirect, location = '', isApi }: Step, reply: Reply): string | undefined {
+  const { status, headers, text } = reply;
   if (status === 0) return NO_ANSWER;
-  if (status >= 300) return status === redirect ? undefined : `answered ${status}`;
+  if (status >= 300 && status !== redirect) return `answered ${status}`;
+  const isAsRecorded = new RegExp(location).test(headers.location?.replace(AROUND_PATH, '') ?? '') && !isDenied(reply);
+  if (status >= 300) return isAsRecorded ? undefined : 'redirected to another page than in the recording';
   const isPage = headers['content-type']?.includes('text/html') && /^\s*</.test(text);
   return isApi && isPage ? 'answered with a web page' : undefined;
 }
 
 export function isDenied({ status, headers }: Reply): boolean {
-  return status === 401 || status === 403 || (status >= 300 && /log_?in|sign_?in/i.test(headers.location ?? ''));
+  return status === 401 || status === 403 || (status >= 300 && LOGIN_PAGE.test(headers.location ?? ''));
 }

@@ -62,6 +62,8 @@ export interface Step {
   readonly captures?: readonly Capture[] | undefined;
   /** The status from 300 to 399 that counts as success, besides 2xx. Redirects are not followed. */
   readonly redirect?: number | undefined;
+  /** A regular expression that the path of that redirect has to match. A redirect to a login page is never a success. */
+  readonly location?: string | undefined;
   /** Whether a web page is a wrong answer. Many servers send their front end for any unknown path. */
   readonly isApi?: boolean | undefined;
   /** Whether the source says that it needs the login. */
@@ -112,6 +114,11 @@ export interface Plan {
   readonly variables?: readonly Variable[] | undefined;
   readonly leftOut: readonly LeftOut[];
 }
+
+/** Matches the address of a login page, without its query. */
+export const LOGIN_PAGE = /^[^?]*(log_?in|sign_?in|\b(log-in|sign-in|o?auth2?|authorize|sso)\b)/i;
+/** Matches what stands before and after the path of an address. */
+export const AROUND_PATH = /^\w+:\/\/[^/]+|[?#].*/g;
 
 /** Returns the variable for a secret header, cookie or parameter: `API_KEY` for `X-Api-Key`. */
 export function variableFor(name: string, place: string): Variable {

@@ -4,8 +4,10 @@
 import { listText } from '../../../basics/list_text.ts';
 import { access, Code, camelCase, literal, oneLine, type SlotText } from './literal.ts';
 import {
+  AROUND_PATH,
   capturedBy,
   isRead,
+  LOGIN_PAGE,
   type Login,
   nameOf,
   needsOf,
@@ -35,7 +37,7 @@ const FRESH = {
 };
 /** The script's own names, and the words of JavaScript that could be the name of a value. */
 const TAKEN =
-  `word send call take check http session first options encoding crypto logIn mustCall randomWord randomNumber isNewUser
+  `word isAsRecorded send call take check http session first options encoding crypto logIn mustCall randomWord randomNumber isNewUser
   arguments await break case catch class const continue debugger default delete do else enum eval export extends false
   finally for function if implements import in instanceof interface let new null package private protected public
   return static super switch this throw true try typeof undefined var void while with yield`.split(/\s+/);
@@ -61,6 +63,11 @@ function take(name, response, place) {
     value = value?.[key];
   }
   return check(value, { [\`the response has \${name}\`]: () => value != null && value !== '' }) ? value : undefined;
+}`;
+const IS_AS_RECORDED = `/** A redirect succeeds if it goes where it did in the recording, and not to a login page. */
+function isAsRecorded({ status, headers: { Location = '' } }, { redirect, location = '' }) {
+  if (status !== redirect || ${LOGIN_PAGE}.test(Location)) return false;
+  return new RegExp(location).test(Location.replace(${AROUND_PATH}, ''));
 }`;
 const QUERY_TEXT = `
     .flatMap(([key, values]) => [values].flat().map((value) => [key, value].map(encodeURIComponent).join('=')))
@@ -102,6 +109,7 @@ export function scriptText(script: Script): string {
     iterationLines(script),
     login === undefined ? [] : loginLines(login, needsOf(steps)),
     sendLines(script, hasWrites),
+    [usage(steps)('redirect') && IS_AS_RECORDED],
     [needsOf([steps, login]).length > 0 && TAKE],
     callLines(script),
     [fresh.has('word') && RANDOM_WORD],
@@ -227,7 +235,7 @@ function callText(verb: string, step: Step, slotText: SlotText, indent: string, 
 
 /** Returns the second argument of `send`. It has a `path` only if filling in the route does not give it. */
 function requestOf(step: Step, slotText: SlotText = String) {
-  const { route, body, redirect } = step;
+  const { route, body, redirect, location } = step;
   const path = typeof step.path === 'string' ? new Template(step.path) : step.path;
   const shape = path.parts.map((part) => (typeof part === 'string' ? part : '{}')).join('');
   const isRoute = shape === route.replaceAll(/\{[^}]*\}/g, '{}');
@@ -243,6 +251,7 @@ function requestOf(step: Step, slotText: SlotText = String) {
     headers: unlessEmpty(step.headers),
     ...body,
     redirect,
+    location,
   };
 }
 
@@ -266,7 +275,7 @@ function sendLines({ steps, login }: Script, hasWrites: boolean): Lines {
       `  // An earlier request may have failed, or a list may have been empty.\n  if ([${needed.join(', ')}].some((id) => id == null)) return undefined;`,
     `  ${hasSession(login) ? 'let' : 'const'} response = ${call};`,
     hasSession(login) && `  if (response.status === 401) {\n    session = logIn();\n    response = ${call};\n  }`,
-    `  const succeeds = ({ status }) => ${uses('redirect') ? `(${SUCCESS}) || status === request.redirect` : SUCCESS};`,
+    `  const succeeds = ({ status }) => ${uses('redirect') ? `(${SUCCESS}) || isAsRecorded(response, request)` : SUCCESS};`,
     isApi && "  const isPage = /html/.test(response.headers['Content-Type']) && /^\\s*</.test(response.body);",
     `  return check(response, { [\`\${name} succeeds\`]: ${isApi ? '!isPage && succeeds(response)' : 'succeeds'} }) ? response : undefined;`,
     '}',

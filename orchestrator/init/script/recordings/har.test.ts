@@ -1,7 +1,11 @@
+import { runInNewContext } from 'node:vm';
 import { afterEach, expect, test } from '@jest/globals';
 import { forgetSecrets } from '../../../../basics/secrets/mask.ts';
+import type { Iteration } from '../client.ts';
+import { Pass } from '../pass.ts';
 import { nameOf, type Plan, Template } from '../plan.ts';
 import { SOURCES } from '../sources.ts';
+import { scriptText } from '../text.ts';
 import { planHar } from './har.ts';
 
 interface Exchange {
@@ -138,6 +142,84 @@ test.each<[string, string, Exchange]>([
 ])('the plan has no secret of %s', (_, line, exchange) => {
   const text = JSON.stringify(planOf(entry('GET /'), entry(line, exchange)));
   for (const secret of [RANDOM, btoa(`ann:${RANDOM}`), 'open-sesame']) expect(text).not.toContain(secret);
+});
+
+test.each<[string, string, Exchange]>([
+  ['hunter2', 'POST /a', { json: { value: 'hunter2' } }],
+  ['S3cr3t!', 'GET /a', { headers: { 'X-Shop': 'S3cr3t!' } }],
+  ['x7k2p9', 'GET /a?c=x7k2p9', {}],
+  ['x7k2p9', 'POST /login', { json: { ...LOGIN.json, more: 'x7k2p9' } }],
+  ['Miller', 'POST /a', { json: { customer: { lastName: 'Miller' } } }],
+  ['Miller', 'POST /a', { form: 'to=Ann+Miller' }],
+  ['Miller', 'POST /a', { xml: '<order><surname>Miller</surname></order>' }],
+  ['Miller', 'POST /a', { json: { query: 'mutation { add(name: "Miller") { id } }' } }],
+  ['Miller', 'GET /a?variables={"name":"Miller"}', {}],
+  ['Miller', 'POST /a', { json: { content: 'Call Ann Miller' } }],
+  ['ann@', 'POST /a', { json: { ownerId: 'ann@shop.example' } }],
+  ['ann%40', 'GET /users/ann%40shop.example', {}],
+  ['555 0100', 'POST /a', { json: { contact: '+1 202 555 0100' } }],
+  ['1985', 'POST /a', { json: { dateOfBirth: '1985-03-12' } }],
+  ['52.52', 'POST /a', { json: { lat: 52.52 } }],
+])('the plan keeps the request, but not the text %s: %s', (text, line, exchange) => {
+  const plan = planOf(entry('GET /'), entry(line, exchange));
+  expect(plan.leftOut).toEqual([]);
+  expect(JSON.stringify(plan)).not.toContain(text);
+});
+
+test("the application's own constants stay", () => {
+  const json = {
+    status: 'IN_PROGRESS',
+    sort: 'name asc',
+    locale: 'en-US',
+    size: 'A4',
+    count: 2,
+    price: '9.99',
+    due: '2027-01-10T12:00:00Z',
+    addressId: 'a7x9k2',
+    operationName: 'AddItem',
+    query: 'mutation AddItem($n: Int) { add(n: $n, unit: "kg") { id } }',
+  };
+  const headers = { Accept: 'application/vnd.shop.v2+json' };
+  expect(planOf(entry('POST /a', { json, headers })).steps).toMatchObject([{ body: { json }, headers }]);
+});
+
+const redirectTo = (location: string) => ({ status: 302, sets: { Location: location } });
+
+test('a recorded redirect to a login is no success', () => {
+  const { steps, leftOut } = planOf(
+    entry('GET /orders', redirectTo('/anmelden')),
+    entry('GET /orders'),
+    entry('GET /admin', redirectTo('/users/sign-in?next=/admin')),
+    entry('POST /cart', redirectTo('https://login.shop.example/')),
+  );
+  expect(steps).toMatchObject([{ route: '/orders', redirect: undefined }]);
+  expect(leftOut.map(({ name }) => name)).toEqual(['GET /admin', 'POST /cart']);
+});
+
+test.each([
+  ['/users/8?new=1', true],
+  ['http://localhost:8080/users/8', true],
+  ['/users/sign_in', false],
+  ['/anmelden', false],
+  ['/', false],
+])('whether a redirect to %s succeeds, where the recording has one to /users/7: %s', async (location, succeeds) => {
+  const { steps } = planOf(entry('POST /users', redirectTo('https://shop.example/users/7?key=open-sesame')));
+  expect(JSON.stringify(steps)).not.toContain('open-sesame');
+  const iteration = { send: async () => ({ status: 302, headers: { location }, text: '' }) } as unknown as Iteration;
+  expect((await new Pass({ iteration }).through(steps)).steps).toHaveLength(Number(succeeds));
+  // The script has to decide as the trial does.
+  const code = scriptText({ origin: '', baseUrl: BASE, rate: 1, steps }).replaceAll(
+    /^import .*|^export (default )?/gm,
+    '',
+  );
+  const results: boolean[] = [];
+  runInNewContext(`${code.replace('function ()', 'function iterate()')}; iterate()`, {
+    __ENV: { ALLOW_WRITES: 'true' },
+    http: { request: () => ({ status: 302, headers: { Location: location }, body: '' }) },
+    check: (response: object, checks: object) =>
+      results.push(...Object.values(checks).map((each) => (typeof each === 'function' ? each(response) : each))),
+  });
+  expect(results).toEqual([succeeds]);
 });
 
 test('a key that most requests send becomes one variable', () => {

@@ -3,10 +3,20 @@
 import { counted } from '../../../../basics/counted.ts';
 import { parseJson } from '../../../../basics/or_undefined.ts';
 import { bytesOf, type Entry, type Har } from '../../../programs/stand_ins/har.ts';
-import { type Capture, type LeftOut, nameOf, type Plan, type Step, type Value } from '../plan.ts';
+import {
+  AROUND_PATH,
+  type Capture,
+  type LeftOut,
+  LOGIN_PAGE,
+  nameOf,
+  type Plan,
+  type Step,
+  type Value,
+} from '../plan.ts';
 import type { Application, SourceDocument } from '../source.ts';
 import { Links } from './links.ts';
 import { planOf } from './logins.ts';
+import { withoutPrivateData } from './private_data.ts';
 import {
   bodyOf,
   fieldsOf,
@@ -18,7 +28,7 @@ import {
   valuesOf,
   withValues,
 } from './recorded.ts';
-import { isSecret, learn } from './secrets.ts';
+import { hasPassword, isSecret, learn } from './secrets.ts';
 
 interface Exchange extends Entry {
   readonly url: URL;
@@ -27,6 +37,7 @@ interface Exchange extends Entry {
 const STATIC_TYPE = /^(image|font|audio|video)\/|css|javascript|wasm|manifest|woff/;
 const STATIC_FILE = /\.(m?js|css|map|png|jpe?g|gif|svg|ico|webp|avif|woff2?|ttf|webmanifest)$/i;
 const NOT_MODIFIED = 304;
+const TURNED_AWAY = 'redirected to a login in the recording';
 
 export function planHar({ text }: SourceDocument, application: Application): Plan {
   const entries = parseJson<Har>(text.trim())?.log?.entries;
@@ -50,7 +61,12 @@ export function planHar({ text }: SourceDocument, application: Application): Pla
   if (files.length > 0) leftOut.push({ name: counted(files.length, 'file'), reason: 'static content' });
   if (own.length === 0) throw new Error('it has no request for a page or an API');
   const plan = planOf(requestsOf(own, application));
-  return { ...plan, leftOut: [...plan.leftOut, ...leftOut] };
+  const logins = plan.logins.map(({ steps, signUp, ...login }) => ({
+    ...login,
+    steps: steps.map(withoutPrivateData),
+    signUp: signUp && withoutPrivateData(signUp),
+  }));
+  return { ...plan, steps: plan.steps.map(withoutPrivateData), logins, leftOut: [...plan.leftOut, ...leftOut] };
 }
 
 /** A recording of a deployed system names none of the project's addresses. Its host is the busiest in the domain of the first page. */
@@ -89,7 +105,8 @@ function requestsOf(exchanges: readonly Exchange[], application: Application): R
     const place = placeOf(segments.map((segment, index) => links.inPath(segment, segments[index - 1] ?? '')));
     const recorded = { ...stepOf(exchange, links), ...place };
     const step = { ...withValues(recorded, (leaf, name, _, keys) => links.inField(leaf, name, keys)), captures: [] };
-    const reason = reasonOf(exchange);
+    const reason =
+      reasonOf(exchange) ?? (!hasPassword(step) && isTurnedAway(exchange, exchanges) ? TURNED_AWAY : undefined);
     // All requests of GraphQL and of JSON-RPC have one route.
     const operation = valuesOf(recorded).filter(
       ({ name, part }) => part === 'body' && /^(operationName|query|method)$/.test(name),
@@ -108,9 +125,10 @@ function requestsOf(exchanges: readonly Exchange[], application: Application): R
   return [...distinct.values()].filter(({ step, reason }) => !reason || !works.has(nameOf(step)));
 }
 
-function stepOf({ url, request = {}, response = {} }: Exchange, links: Links): Omit<Step, 'route' | 'path'> {
+function stepOf(exchange: Exchange, links: Links): Omit<Step, 'route' | 'path'> {
+  const { url, request = {}, response = {} } = exchange;
   const { method = 'GET', postData } = request;
-  const { status = 0, content } = response;
+  const { status, content } = response;
   const type = postData?.mimeType ?? '';
   const hasOnlyFields = postData?.params?.length && !postData.text;
   const body = hasOnlyFields
@@ -131,15 +149,34 @@ function stepOf({ url, request = {}, response = {} }: Exchange, links: Links): O
     [...others, ...(session.length > 0 ? [['Cookie', session.join('; ')] as const] : [])],
     body,
   );
-  const redirect = status >= 300 && status !== NOT_MODIFIED ? status : undefined;
+  const target = redirectOf(exchange);
+  // A segment that is no plain word may be an id, which differs in each iteration.
+  const path = target
+    ?.replace(AROUND_PATH, '')
+    .replaceAll(/[^/]+/g, (each) => (/^[a-z_.]+$/i.test(each) ? each : '[^/]+'));
   return {
     method: method.toUpperCase(),
     query: fieldsOf(url.searchParams),
     headers,
     body,
-    redirect,
+    redirect: target === undefined ? undefined : status,
+    location: path ? `^${path}$` : undefined,
     isApi: /json/.test(content?.mimeType ?? ''),
   };
+}
+
+/** Returns the target of a redirect, which is empty if the recording lacks it, or undefined for any other response. */
+function redirectOf({ response: { status = 0, headers } = {} }: Exchange): string | undefined {
+  if (status < 300 || status >= 400 || status === NOT_MODIFIED) return undefined;
+  return pairsOf(headers).find(([name]) => /^location$/i.test(name))?.[1] ?? '';
+}
+
+/** Whether the request was redirected to a login page, or asked for a page that the recording got at another time. */
+function isTurnedAway(exchange: Exchange, all: readonly Exchange[]): boolean {
+  const target = redirectOf(exchange);
+  const isSameRead = ({ url, request }: Exchange) => request?.method === 'GET' && url.href === exchange.url.href;
+  const isServed = (each: Exchange) => isSameRead(each) && each.response?.status === 200;
+  return target !== undefined && (LOGIN_PAGE.test(target) || (isSameRead(exchange) && all.some(isServed)));
 }
 
 function reasonOf({ request = {}, response = {} }: Exchange): string | undefined {
