@@ -48,11 +48,11 @@ async function findingsOf({
     { address: 'auth:80', service: 'auth' },
   ];
   const routes = { all, tested: ['api', 'auth'], behind: { nginx: ['api'] } };
-  const nodes = requests ? [{ index: 0, url: 'http://api:3000' }] : [];
+  const nodes = requests ? [{ index: 0 }] : [];
   const run = { load: { from, to: LOAD_SECONDS * 1000 }, faults, routes, nodes } as unknown as RunRecord;
   const api = { queryRange: async () => [{ points: counterOf(requests!) }] };
   const replicas = { api: bytes.map(stepsOf), auth: beside > 0 ? [stepsOf(proxy)] : [] };
-  const reception = { before: [stepsOf(proxy)], tested: new Map(Object.entries(replicas)) };
+  const reception = { nodes: ['api'], before: [stepsOf(proxy)], tested: new Map(Object.entries(replicas)) };
   const rates = await measureReceived(reception, run, api as never);
   const { record, load } = inputOf({
     record: JSON.parse(JSON.stringify({ routes: { ...routes, intakes: rates } })),

@@ -4,8 +4,8 @@
  */
 
 import type { Reception, Step } from '../members/front.ts';
-import type { RunRecord } from '../model/record.ts';
-import { type ReceivedRate, routeOf } from '../model/routes.ts';
+import type { NodeRecord, RunRecord } from '../model/record.ts';
+import type { ReceivedRate } from '../model/routes.ts';
 import { nodeMatchers } from '../model/scrape_targets.ts';
 import { mean } from '../model/statistics.ts';
 import type { Span } from '../model/verdict.ts';
@@ -33,8 +33,11 @@ type Replicas = readonly (readonly Step[])[];
 
 /** Compares the bytes and the counted requests of each tested service. Call it at the end of settling. */
 export async function measureReceived(reception: Reception, record: RunRecord, api: PromApi): Promise<ReceivedRate[]> {
+  const nodesOf = (service: string) => record.nodes.filter(({ index }) => reception.nodes[index] === service);
   const counted = await Promise.all(
-    record.routes!.tested.map(async (service) => [service, await countedRequests(service, record, api)] as const),
+    record.routes!.tested.map(
+      async (service) => [service, await countedRequests(nodesOf(service), record, api)] as const,
+    ),
   );
   return receivedRates(reception, new Map(counted), record);
 }
@@ -97,10 +100,9 @@ function ratesDuring(spans: readonly Span[], steps: readonly Step[], otherwise: 
   });
 }
 
-/** Reads the sum of the request counters of each node of the service. They also show requests through a Unix socket. */
-async function countedRequests(service: string, record: RunRecord, api: PromApi): Promise<Replicas> {
-  const { from, to = from } = record.load!;
-  const nodes = record.nodes.filter(({ url }) => routeOf(record.routes, url)?.service === service);
+/** Reads the sum of the request counters of each node. They also show requests through a Unix socket. */
+async function countedRequests(nodes: readonly NodeRecord[], { load }: Times, api: PromApi): Promise<Replicas> {
+  const { from, to = from } = load!;
   const grid = { fromMs: Math.max(from - 1000, to - COUNTED_SECONDS_MAX * 1000), toMs: Date.now(), stepMs: 1000 };
   const read = nodes.map(async (node) => {
     // Without the counters, the bytes still decide.

@@ -28,4 +28,38 @@ export interface Reception {
   readonly before: readonly (readonly Step[])[];
   /** The replicas of each tested service. */
   readonly tested: ReadonlyMap<string, readonly (readonly Step[])[]>;
+  /** The service of each node, by its index. */
+  readonly nodes: readonly string[];
+}
+
+interface Services extends Pick<Reception, 'nodes'> {
+  readonly called: readonly string[];
+  readonly tested: readonly string[];
+  /** Returns a list for each replica of the service, which grows by a step each second. */
+  follow(service: string): Step[][] | Promise<Step[][]>;
+  /** A service in the network namespace of its proxy would be credited with all that the proxy receives. */
+  sharesNetwork?(one: string, other: string): boolean;
+}
+
+/** Starts to follow the tested services, and the others that the script calls, unless it calls the only tested one and no other. */
+export async function followReception({ called, tested, nodes, follow, sharesNetwork }: Services) {
+  const others = called.filter((service) => !tested.includes(service));
+  if (others.length === 0 && tested.length === 1) return undefined;
+  const before = [...new Set(others.length > 0 ? others : called)];
+  const apart = tested.filter(
+    (service) => !before.some((other) => other !== service && sharesNetwork?.(other, service)),
+  );
+  const ofTested = await Array.fromAsync(apart, async (service) => [service, await follow(service)] as const);
+  return { nodes, before: (await Array.fromAsync(before, follow)).flat(), tested: new Map(ofTested) };
+}
+
+/** Returns a function that adds a step for each reading of a counter. `readAt` is by the container's clock, and gives only its length. */
+export function stepRecorder(steps: Step[]): (bytes: number, readAt: number) => void {
+  let last: { readonly at: number; readonly readAt: number; readonly bytes: number } | undefined;
+  return (bytes, readAt) => {
+    const at = Date.now();
+    if (last !== undefined && bytes >= last.bytes && readAt > last.readAt)
+      steps.push({ from: last.at, to: at, rate: ((bytes - last.bytes) * 1000) / (readAt - last.readAt) });
+    last = bytes > 0 ? { at, readAt, bytes } : undefined;
+  };
 }

@@ -1,4 +1,4 @@
-/** The addresses by which a script reaches the services of a Compose project, and what shows that its load arrived. */
+/** The addresses by which a script reaches the services of a Compose project or a chart, and what shows that its load arrived. */
 
 export interface Route {
   /** A key of k6's option `hosts`: `api:3000`, or `*:8080` for any host name on that port. */

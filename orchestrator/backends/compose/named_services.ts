@@ -50,7 +50,7 @@ import { assertBuildsStayApart } from './reach/builds.ts';
 import { privilegeWarnings } from './reach/privileges.ts';
 import { runningContainers, withRunningPorts } from './reach/running_original.ts';
 import { expectationsOf, mustRun, type Needed, succeeds, untilContainersReady } from './readiness.ts';
-import { followReception } from './received_bytes.ts';
+import { followContainers } from './received_bytes.ts';
 import { dockerTime, RunningCopy } from './running_copy.ts';
 import { answersAnywhere, withScrapedContainers } from './scraped_containers.ts';
 import { type Script, scriptVariables } from './script_address.ts';
@@ -360,6 +360,6 @@ async function openFront(
   const called = places.map(({ service }) => service).filter((service) => layout.started.includes(service));
   return {
     ...front,
-    reception: await followReception(layout, called, routes.tested, (name) => copy.containerOf(name).id),
+    reception: await followContainers(layout, called, routes.tested, (name) => copy.containerOf(name).id),
   };
 }

@@ -51,6 +51,7 @@ export function receivedFindings(record: RunRecord, traffic: Traffic): RawFindin
   if (isDirect && hidden.length === 0) return ofIdle;
   const awaited = hidden.length > 0 && uncalled.length < tested.length ? hidden : tested;
   const proxies = listText(before);
+  const field = `\`${record.kubernetes ? 'kubernetes' : 'compose'}.tested\``;
   const signs = awaited.flatMap((name) => received?.find((each) => each.service === name && hasGrown(each)) ?? []);
   if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(rateText))}`), ...ofIdle];
   const measured = awaited.flatMap((name) => received?.findLast(({ service }) => service === name) ?? []);
@@ -58,7 +59,7 @@ export function receivedFindings(record: RunRecord, traffic: Traffic): RawFindin
     return [
       missing(
         `the requests went to ${proxies}, and nothing shows whether they reached ${listText(awaited)}: name the service that ` +
-          'the script tests in `compose.tested`, keep a few seconds of the load and of `settle` free of faults, or export a request counter from the service',
+          `the script tests in ${field}, keep a few seconds of the load and of \`settle\` free of faults, or export a request counter from the service`,
       ),
     ];
   const calm =
@@ -66,7 +67,7 @@ export function receivedFindings(record: RunRecord, traffic: Traffic): RawFindin
   return [
     missing(
       `${proxies} answered, but there is no sign that the load reached ${listText(awaited)} (${listText(measured.map(rateText))}): ` +
-        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the services that it tests in \`compose.tested\`${calm}`,
+        `let the script use a host name and a path that ${proxies} passes on and does not cache, or name the services that it tests in ${field}${calm}`,
     ),
   ];
 }

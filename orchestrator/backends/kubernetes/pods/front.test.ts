@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { shop, withChart } from '../testing/chart.ts';
+import { service, shop, withChart, workload } from '../testing/chart.ts';
 import { planFront } from './front.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'gameday-front-'));
@@ -54,4 +54,13 @@ test('only requests to the tested workload count as its load', () => {
   const { routes } = plan('');
   expect(routes.tested).toEqual(['api']);
   expect(routes.all).toContainEqual({ address: 'db:5432', service: 'db' });
+});
+
+test('a proxy in front of `kubernetes.tested` does not count as tested', () => {
+  const script = join(folder, 'proxied.js');
+  writeFileSync(script, `import http from 'k6/http';\nhttp.get(__ENV.BASE_URL);\nhttp.get('http://db:5432');`);
+  const proxy = service('edge', 80);
+  const manifest = withChart([...shop(), workload('Deployment', 'edge', 1), proxy], { entry: 'edge', tested: ['api'] });
+  const { routes, called } = planFront(script, manifest, [...services, proxy])!;
+  expect([routes.tested, routes.behind, called]).toEqual([['api'], { edge: ['api'] }, ['edge', 'db']]);
 });

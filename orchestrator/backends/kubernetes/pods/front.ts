@@ -5,7 +5,7 @@ import type { Ingress } from 'kubernetes-types/networking/v1.d.ts';
 import { entryOf } from '../../../inputs/kubernetes/entry.ts';
 import { workloadsBehind, workloadsOf } from '../../../inputs/kubernetes/workloads.ts';
 import { scriptFile } from '../../../inputs/scenario/script_file.ts';
-import type { Front } from '../../../members/front.ts';
+import { type Front, followReception } from '../../../members/front.ts';
 import { type Named, ofKind } from '../../../model/kubernetes.ts';
 import { type HostPort, hostPortOf, isLocalName, type RoutesRecord } from '../../../model/routes.ts';
 import { addressValues, addressVariablesIn } from '../../../programs/k6/address_variables.ts';
@@ -14,6 +14,7 @@ import { codeOf } from '../../../programs/k6/imports.ts';
 import { namedAddresses, variableAddress } from '../../../programs/k6/named_hosts.ts';
 import type { WithChart } from '../manifest.ts';
 import type { PodCopy } from './pod_copy.ts';
+import { followPod } from './received_bytes.ts';
 
 interface Destination {
   readonly service: Named<Service>;
@@ -21,7 +22,8 @@ interface Destination {
 }
 
 /** Returns undefined if the load goes to each node by itself, as that of a workload does. Records the routes. */
-export async function openFront({ api, run }: Pick<PodCopy, 'api' | 'run'>): Promise<Front | undefined> {
+export async function openFront(copy: PodCopy): Promise<Front | undefined> {
+  const { api, run, members, order } = copy;
   const { home, scenario } = run.options.loaded;
   const manifest: WithChart = run.options.loaded.manifest;
   const script = scriptFile(home, scenario.load);
@@ -30,7 +32,13 @@ export async function openFront({ api, run }: Pick<PodCopy, 'api' | 'run'>): Pro
   const { items } = await api.ask<{ items: Named<Service>[] }>('services');
   const planned = planFront(script, manifest, items);
   run.journal.update({ routes: planned?.routes });
-  return planned?.front;
+  // A gate reads the received bytes itself.
+  if (planned === undefined || order.visit !== undefined) return planned?.front;
+  const { front, routes, called } = planned;
+  const nodes = members.map(({ workload }) => workload);
+  const follow = (name: string) =>
+    members.filter(({ workload }) => workload === name).map((pod) => followPod(copy, pod));
+  return { ...front, reception: await followReception({ called, tested: routes.tested, nodes, follow }) };
 }
 
 /** @param services those of the copy, with their addresses */
@@ -58,7 +66,7 @@ export function planFront(script: string, manifest: WithChart, services: readonl
     named: [],
     warnings: [],
   };
-  return { front, routes: routesOf(map, main, manifest) };
+  return { front, ...routesOf(map, main, places, manifest) };
 }
 
 /** Lists the Services under all names that they have at home. */
@@ -94,15 +102,24 @@ function ingressHosts({ chart }: WithChart): string[] {
   return rules.flatMap(({ host }) => host ?? []);
 }
 
+/** Returns the routes, and the workloads that the script calls. An entry that is not tested counts as a proxy. */
 function routesOf(
   map: ReadonlyMap<string, Destination>,
   main: Destination,
+  places: readonly HostPort[],
   { chart, kubernetes }: WithChart,
-): RoutesRecord {
+): { routes: RoutesRecord; called: string[] } {
   const workloads = workloadsOf(chart!.objects);
-  const behind = ({ service }: Destination) => workloadsBehind(service, workloads)[0]?.name ?? service.metadata.name;
-  const all = [...map].map(([address, destination]) => ({ address, service: behind(destination) }));
-  return { all, tested: [...new Set([behind(main), ...(kubernetes!.tested ?? [])])] };
+  const workloadOf = ({ service }: Destination) => {
+    const names = workloadsBehind(service, workloads).map(({ name }) => name);
+    return names.find((name) => kubernetes!.tested?.includes(name)) ?? names[0] ?? service.metadata.name;
+  };
+  const all = [...map].map(([address, destination]) => ({ address, service: workloadOf(destination) }));
+  const entry = workloadOf(main);
+  const { tested = [entry] } = kubernetes!;
+  const served = tested.filter((name) => all.some(({ service }) => service === name));
+  const called = [main, ...places.flatMap((place) => map.get(keyOf(place)) ?? [])].map(workloadOf);
+  return { routes: { all, tested, behind: tested.includes(entry) ? {} : { [entry]: served } }, called };
 }
 
 /** The copy has no Ingress that could end TLS. */

@@ -1,0 +1,34 @@
+/** Follows the bytes that pods receive. The kubelet's figures are too old for a load of seconds. */
+
+import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type Step, stepRecorder } from '../../../members/front.ts';
+import { GAMEDAY } from '../types.ts';
+import type { PodCopy } from './pod_copy.ts';
+import { mainName, type PodMember } from './pod_member.ts';
+
+/** Prints the machine's clock and the pod's network counters on one line each second, until nobody reads them. */
+const READINGS = 'while echo $(cat /proc/uptime /proc/net/dev) && sleep 1; do :; done';
+const RETRY_MS = 3000;
+
+/** Returns a list that grows by a step each second. It stays empty if the pod has no shell, and the verdict then says so. */
+export function followPod({ api, signal }: Pick<PodCopy, 'api' | 'signal'>, member: Pick<PodMember, 'pod'>): Step[] {
+  const steps: Step[] = [];
+  const read = async () => {
+    const pod = member.pod!;
+    const container = pod.spec!.initContainers?.some(({ name }) => name === GAMEDAY) ? GAMEDAY : mainName(pod);
+    // A signal of its own keeps the listeners of many pods off the cluster's signal.
+    const { stdout } = await api.exec(pod.metadata.name, container, ['sh', '-c', READINGS], AbortSignal.any([signal]));
+    const record = stepRecorder(steps);
+    for await (const line of createInterface(stdout))
+      record(Number(/ eth0: *(\d+)/.exec(line)?.[1]), 1000 * Number.parseFloat(line));
+  };
+  // A fault may end the container or replace the pod, so a reading that has worked once begins anew.
+  const follow = async () => {
+    await read().catch(() => undefined);
+    await delay(RETRY_MS, undefined, { ref: false });
+    if (steps.length > 0 && !signal.aborted) void follow();
+  };
+  void follow();
+  return steps;
+}
