@@ -11,6 +11,11 @@ export interface ContainerName {
   readonly replica: number;
 }
 
+/** Names a container or a pod as a scenario does: `db`, or `worker:1` for one of several. */
+export function containerLabel({ service, replica }: ContainerName, members: readonly ContainerName[]): string {
+  return members.filter((member) => member.service === service).length === 1 ? service : `${service}:${replica}`;
+}
+
 export interface Containers {
   /** All containers of the run, by their position in the cluster. */
   readonly members: readonly ContainerName[];

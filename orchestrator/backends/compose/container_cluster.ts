@@ -10,7 +10,7 @@ import { identitiesOf } from '../../members/addresses.ts';
 import { connectCluster } from '../../members/cluster.ts';
 import type { Supervisor } from '../../members/member.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
-import type { ContainerName } from '../../model/containers.ts';
+import { containerLabel } from '../../model/containers.ts';
 import { mayExit } from '../../model/exits.ts';
 import { execInContainer } from './container_exec.ts';
 import { ContainerExits } from './container_exits.ts';
@@ -76,7 +76,7 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
     const { service } = container;
     const initial = states.find((state) => state.service === serviceOfReplica(container))!;
     const own = needed.find((each) => each.service === initial.service);
-    const label = nameOf(container, members);
+    const label = containerLabel(container, members);
     const { name = label, group = service, address } = identities[index] ?? {};
     const probe = address && own?.probe;
     const { paths, connect } = manifest.groups?.[group] ?? manifest;
@@ -114,9 +114,4 @@ async function containersAsMembers(ready: ReadyCopy, options: ClusterOptions, ru
 function stopTimeoutOf({ stopGraceMs }: ContainerState, manifest: SystemManifest): Supervisor['stopTimeout'] {
   if (manifest.stopWithinSeconds !== undefined) return undefined;
   return { ms: stopGraceMs, setting: '`stop_grace_period` in the Compose file' };
-}
-
-/** Names a container as a scenario does: `db`, or `worker:1` for one of several. */
-function nameOf({ service, replica }: ContainerName, members: readonly ContainerName[]): string {
-  return members.filter((member) => member.service === service).length === 1 ? service : `${service}:${replica}`;
 }

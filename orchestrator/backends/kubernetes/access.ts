@@ -9,6 +9,7 @@ import { GamedayError } from '../../model/error.ts';
 import { NAMESPACE_FAULTS } from '../../model/isolation.ts';
 import { type KubernetesObject, named, ofKind } from '../../model/kubernetes.ts';
 import { resourceOf, titleOf } from './copy/kinds.ts';
+import { replaces } from './deployment.ts';
 import { type Kubectl, listOf } from './kubectl.ts';
 import { STOCK_IMAGES } from './stock_images.ts';
 import { GAMEDAY, RUNNER_ACCOUNT } from './types.ts';
@@ -19,8 +20,7 @@ const ANSWER_MS = 20_000;
 
 /** Throws USAGE unless a known context was named. The current context is never used: it may be production. */
 export async function requireContext(kubectl: Kubectl, signal: AbortSignal): Promise<void> {
-  // Without a context, the kubectl of Google's SDK would ask the current one's cluster for its version.
-  const names = (await kubectl.run(['--context=no context', 'config', 'get-contexts', '--output=name'], { signal }))
+  const names = (await kubectl.run(['config', 'get-contexts', '--output=name'], { signal }))
     .split('\n')
     .filter(Boolean);
   const { context } = kubectl;
@@ -108,11 +108,13 @@ export async function requireRights(
 ): Promise<string[]> {
   const roles = ofKind<Role>(objects, 'Role');
   const grantsOf = (role: Role | undefined) => (role?.rules ?? []).flatMap(rightsOf);
+  const replacing = objects.filter((object, place) => replaces(object, objects.slice(0, place)));
   const needed = [
     ...each(['create', 'get', 'list', 'delete'], makesNamespace ? ['namespaces'] : []),
     ...each(['create', 'get', 'list', 'delete'], objects.map(resourceOf)),
     ...each(['create', 'get', 'list', 'delete'], ['configmaps']),
     ...each(['list', 'delete'], ['persistentvolumeclaims']),
+    ...each(['update'], replacing.map(resourceOf)),
     ...each(['list'], ['events']),
     ...grantsOf(named(roles, 'Role', RUNNER_ACCOUNT)).filter((right) => right !== EVICTION),
   ];

@@ -7,20 +7,24 @@ import { mask } from '../../../basics/secrets/mask.ts';
 import { GamedayError } from '../../model/error.ts';
 import type { KubernetesObject } from '../../model/kubernetes.ts';
 import { titleOf } from './copy/kinds.ts';
+import type { Copy } from './copy/objects.ts';
 import { type Kubectl, listOf } from './kubectl.ts';
 import { podCount } from './objects.ts';
 import { refusal } from './obstacles.ts';
-import { obstacleText, type RolloutOptions, untilReady } from './rollout.ts';
-import { RUN_LABEL } from './types.ts';
+import { type Goal, obstacleText, type RolloutOptions, untilReady } from './rollout.ts';
+import { isRunner, RUN_LABEL } from './types.ts';
 
-export interface DeploymentOptions extends Omit<RolloutOptions, 'pods' | 'jobs'> {
+export interface DeploymentOptions extends Omit<RolloutOptions, keyof Goal> {
   /** The value of `RUN_LABEL`. */
   readonly mark: string;
-  readonly operated?: readonly string[] | undefined;
-  /** See `Copy`. */
-  readonly hasWaves?: boolean;
   /** Gets the pods' output if they do not get ready. */
   readonly logFile: string;
+}
+
+interface Stage {
+  readonly objects: readonly KubernetesObject[];
+  /** Without a goal, the next stage begins at once. */
+  readonly goal: Goal | undefined;
 }
 
 const LOGS_MS = 60_000;
@@ -28,26 +32,27 @@ const LOGS_MS = 60_000;
 /**
  * As with Helm, a stage begins when the hooks before it have completed. It does not wait for the pods of workloads, which may need
  * a later hook to get ready.
- * @throws KUBERNETES
  */
-export async function deploy(
-  kubectl: Kubectl,
-  stages: readonly (readonly KubernetesObject[])[],
-  options: DeploymentOptions,
-): Promise<void> {
-  const { signal, mark, logFile, operated } = options;
+export function withGoals(stages: Copy['stages'], hasWaves = false, operated?: readonly string[]): Stage[] {
+  const filled = stages.filter((objects) => objects.length > 0);
+  return filled.map((objects, place) => {
+    const isWhole = hasWaves || place === filled.length - 1;
+    const awaited = isWhole ? filled.slice(0, place + 1).flat() : objects;
+    const [pods, jobs] = [podCount(awaited, operated), awaited.filter(isJob)];
+    const isAwaited: Goal['isAwaited'] = (pod) => pods > 0 && pod.spec!.restartPolicy === 'Always' && !isRunner(pod);
+    return { objects, goal: isWhole || (jobs.length > 0 && pods === 0) ? { pods, jobs, isAwaited } : undefined };
+  });
+}
+
+/** @throws KUBERNETES */
+export async function deploy(kubectl: Kubectl, stages: readonly Stage[], options: DeploymentOptions): Promise<void> {
+  const { signal, mark, logFile } = options;
   try {
     const made: KubernetesObject[] = [];
-    for (const stage of stages.filter((objects) => objects.length > 0)) {
-      await create(kubectl, stage, made, signal);
-      made.push(...stage);
-      const jobs = stage.filter(isJob);
-      const pods = options.isRunner ? 1 : podCount(made, operated);
-      if (options.isRunner) await untilReady(kubectl, { ...options, pods, jobs: [] });
-      else if (options.hasWaves || made.length === stages.flat().length)
-        await untilReady(kubectl, { ...options, pods, jobs: made.filter(isJob) });
-      else if (jobs.length > 0 && podCount(stage, operated) === 0)
-        await untilReady(kubectl, { ...options, pods: 0, jobs });
+    for (const { objects, goal } of stages) {
+      await create(kubectl, objects, made, signal);
+      made.push(...objects);
+      if (goal !== undefined) await untilReady(kubectl, { ...options, ...goal });
     }
   } catch (error) {
     // Save the logs now, since the pods are about to be removed.
@@ -59,15 +64,18 @@ export async function deploy(
 }
 
 /** A hook may have the name of an object of a later stage, which then replaces it. So does a chart's own default account. */
+export function replaces(object: KubernetesObject, earlier: readonly KubernetesObject[]): boolean {
+  return ['ServiceAccount default', ...earlier.map(titleOf)].includes(titleOf(object));
+}
+
 async function create(
   kubectl: Kubectl,
   objects: readonly KubernetesObject[],
   made: readonly KubernetesObject[],
   signal: AbortSignal,
 ) {
-  const existing = new Set(['ServiceAccount default', ...made.map(titleOf)]);
   // Helm 3 accepts an unknown field and a repeated variable, too, which `apply --server-side` would refuse.
-  for (const [verb, some] of Map.groupBy(objects, (object) => (existing.has(titleOf(object)) ? 'replace' : 'create')))
+  for (const [verb, some] of Map.groupBy(objects, (object) => (replaces(object, made) ? 'replace' : 'create')))
     await kubectl.run([verb, '--validate=warn', '--filename=-'], { input: listOf(some), signal }).catch((error) => {
       const obstacle = refusal(messageOf(error));
       throw obstacle === undefined ? error : new GamedayError('KUBERNETES', obstacleText(obstacle));

@@ -124,7 +124,7 @@ test("results that broke off are fetched again; links, and the runner's list of 
 test('the wait for the pods outlasts an API server that is away', async () => {
   const ready =
     '{"items":[{"kind":"Pod","metadata":{},"spec":{"restartPolicy":"Always"},"status":{"conditions":[{"type":"Ready","status":"True"}]}}]}';
-  const options = { jobs: [], pods: 1, timeoutMs: 60_000, signal, emit: () => {} };
+  const options = { jobs: [], pods: 1, isAwaited: () => true, timeoutMs: 60_000, signal, emit: () => {} };
   await expect(untilReady(kubectl(`$again && echo '${ready}'`), options)).resolves.toBeUndefined();
 });
 

@@ -10,15 +10,19 @@ import { GamedayError } from '../../model/error.ts';
 import { isReady, type KubernetesObject, type Named, ofKind } from '../../model/kubernetes.ts';
 import type { Kubectl } from './kubectl.ts';
 import { jobObstacle, type Obstacle, obstaclesOf } from './obstacles.ts';
-import { ROLE_LABEL, RUNNER } from './types.ts';
 
-export interface RolloutOptions {
+/** What has to be ready or complete. */
+export interface Goal {
   /** The number of pods that have to be ready. It is 0 if only Jobs are waited for. */
   readonly pods: number;
   /** The Jobs and single pods that have to complete. */
   readonly jobs: readonly KubernetesObject[];
-  /** Set if the pod in question is the runner. */
-  readonly isRunner?: boolean;
+  isAwaited(pod: Named<Pod>): boolean;
+  /** Replaces the count of ready pods in the progress line. */
+  readonly progress?: string;
+}
+
+export interface RolloutOptions extends Goal {
   /** Pods may get ready only through the manifest's `setUpCluster`. It is then enough that their containers run. */
   readonly needsSetUp?: boolean;
   readonly timeoutMs: number;
@@ -103,17 +107,10 @@ async function poll(kubectl: Kubectl, options: RolloutOptions, isLate: boolean):
 /** @param objects the pods and Jobs of the namespace */
 export function stateOf(
   objects: readonly KubernetesObject[],
-  {
-    pods: total,
-    jobs,
-    isRunner = false,
-    needsSetUp,
-  }: Pick<RolloutOptions, 'pods' | 'jobs' | 'isRunner' | 'needsSetUp'>,
+  { pods: total, jobs, isAwaited, progress, needsSetUp }: Goal & Pick<RolloutOptions, 'needsSetUp'>,
 ): State {
   const all = ofKind<Pod>(objects, 'Pod');
-  const isWanted = ({ metadata, spec }: Named<Pod>) =>
-    metadata.labels?.[ROLE_LABEL] === RUNNER ? isRunner : total > 0 && spec!.restartPolicy === 'Always';
-  const pods = all.filter((pod) => isWanted(pod) && !pod.metadata.deletionTimestamp);
+  const pods = all.filter((pod) => isAwaited(pod) && !pod.metadata.deletionTimestamp);
   const unready = pods.filter((pod) => !(needsSetUp ? isRunning(pod) : isReady(pod)));
   const present = jobs.map(
     (job) => objects.find(({ kind, metadata }) => kind === job.kind && metadata.name === job.metadata.name) ?? job,
@@ -129,7 +126,7 @@ export function stateOf(
   const ofPods = `${pods.length - unready.length} of ${Math.max(total, pods.length)} pods are ready`;
   const ofJobs = unfinished.map(({ kind, metadata }) => `the ${kind} ${metadata.name} is running`);
   return {
-    progress: isRunner ? 'starting the runner' : [...(total > 0 ? [ofPods] : []), ...ofJobs].join(', '),
+    progress: progress ?? [...(total > 0 ? [ofPods] : []), ...ofJobs].join(', '),
     waiting: waiting.length === 0 && counted.size >= total ? undefined : waiting,
     obstacles: ofKind<Job>(unfinished, 'Job').flatMap((job) => jobObstacle(job, all) ?? []),
   };

@@ -25,7 +25,7 @@ import { Claim, command, isNewNamespace } from './claim.ts';
 import { adopt, type Copy } from './copy/objects.ts';
 import { fitPlacement } from './copy/placement.ts';
 import { fitStorage } from './copy/storage.ts';
-import { type DeploymentOptions, deploy } from './deployment.ts';
+import { type DeploymentOptions, deploy, withGoals } from './deployment.ts';
 import { redirectPods } from './exporters.ts';
 import { obtainFilters } from './filters.ts';
 import { Kubectl } from './kubectl.ts';
@@ -36,7 +36,7 @@ import { type Order, WORK } from './order.ts';
 import type { Overlay } from './overlay.ts';
 import { RunnerInputs } from './runner_inputs.ts';
 import { RunnerLink } from './runner_link.ts';
-import { runnerObjects } from './runner_objects.ts';
+import { RUNNER_IS_READY, runnerObjects } from './runner_objects.ts';
 import { Seal } from './seal/seal.ts';
 import { hasNetworkFaults } from './sidecar.ts';
 import { fetchResults, sendFiles, sendOrder } from './transfer.ts';
@@ -199,7 +199,7 @@ class KubernetesRun {
     writeFileSync(join(directory.path, RUN_FILES.kubernetes), yamlOf(mask(shown)));
     const logFile = join(directory.path, RUN_FILES.logs, 'pods.log');
     const waiting = { mark: this.#mark, timeoutMs: this.#destination.startTimeoutMs, logFile, signal, emit };
-    const started = deploy(kubectl, [this.#runner], { ...waiting, isRunner: true });
+    const started = deploy(kubectl, [{ objects: this.#runner, goal: RUNNER_IS_READY }], waiting);
     const [inputs] = await Promise.all([
       Promise.try(() => new RunnerInputs(root, loaded, record.manifestFile)),
       started,
@@ -212,8 +212,8 @@ class KubernetesRun {
     const { operated } = loaded.manifest.kubernetes ?? {};
     await this.#closeSeal(waiting);
     try {
-      const { stages, hasWaves } = this.#copy;
-      await deploy(kubectl, stages, { ...waiting, operated, hasWaves, needsSetUp: hasClusterSetUp(loaded.manifest) });
+      const stages = withGoals(this.#copy.stages, this.#copy.hasWaves, operated);
+      await deploy(kubectl, stages, { ...waiting, needsSetUp: hasClusterSetUp(loaded.manifest) });
     } catch (caught) {
       const { blocked, error } = await this.#seal.explain(caught, signal);
       this.#journal.update({ blocked });
@@ -226,7 +226,8 @@ class KubernetesRun {
   async #closeSeal(waiting: DeploymentOptions): Promise<void> {
     const { signal, emit } = this.#options;
     emit(progress('testing the seal', true));
-    const unsealed = await this.#seal.close((probe) => deploy(this.#kubectl, [[probe]], waiting), signal);
+    const start = (probe: KubernetesObject) => deploy(this.#kubectl, withGoals([[probe]]), waiting);
+    const unsealed = await this.#seal.close(start, signal);
     if (unsealed === undefined) return emit(progress('the seal holds: pods reach only the copy and `allow`'));
     const risk = `${unsealed}, so the copy could reach your real services by their addresses`;
     if (!this.#destination.allowsUnsealed)

@@ -6,9 +6,11 @@ import type { Container } from 'kubernetes-types/core/v1.d.ts';
 import { parseAllDocuments } from 'yaml';
 import { MODULE_ENDING, PROJECT_ROOT } from '../../../basics/installation.ts';
 import { type KubernetesObject, type Named, named, type PodTemplate } from '../../model/kubernetes.ts';
+import { adopt } from './copy/objects.ts';
 import { WORK } from './order.ts';
+import type { Goal } from './rollout.ts';
 import { STOCK_IMAGES } from './stock_images.ts';
-import { GAMEDAY, LOCK, ROLE_LABEL, RUN_LABEL, RUNNER, RUNNER_ACCOUNT } from './types.ts';
+import { ACCOUNT_FOLDER, GAMEDAY, isRunner, LOCK, ROLE_LABEL, RUNNER, RUNNER_ACCOUNT } from './types.ts';
 
 type Template = Named<{ template: PodTemplate }>;
 
@@ -20,19 +22,20 @@ export interface RunnerSettings {
   readonly image: string | undefined;
 }
 
-const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** If no code has arrived after an hour, the command's machine has died. */
 const START = `end=$(($(date +%s) + 3600))
 until [ -d /work/${WORK.files} ]; do
-  [ $(date +%s) -lt $end ] || NODE_EXTRA_CA_CERTS=${ACCOUNT}/ca.crt exec node --input-type=module --eval "$1"
+  [ $(date +%s) -lt $end ] || NODE_EXTRA_CA_CERTS=${ACCOUNT_FOLDER}/ca.crt exec node --input-type=module --eval "$1"
   sleep 0.2
 done
 exec node "$0" /work`;
 /** The runner may delete one of the two: see `Claim`. */
-const REMOVE_RUN = `const read = (name) => fs.readFileSync('${ACCOUNT}/' + name, 'utf8');
+const REMOVE_RUN = `const read = (name) => fs.readFileSync('${ACCOUNT_FOLDER}/' + name, 'utf8');
 const request = { method: 'DELETE', headers: { authorization: 'Bearer ' + read('token') } };
 for (const path of ['', '/configmaps/${LOCK}'])
   await fetch('https://kubernetes.default.svc/api/v1/namespaces/' + read('namespace') + path, request);`;
+
+export const RUNNER_IS_READY: Goal = { pods: 1, jobs: [], isAwaited: isRunner, progress: 'starting the runner' };
 
 /** Returns where a program of `pods/` is in the runner. */
 export function programInRunner(name: string): string {
@@ -49,10 +52,7 @@ export function runnerObjects(overlay: readonly KubernetesObject[], settings: Ru
   const own = parseAllDocuments(text).map((document) => document.toJS() as KubernetesObject);
   const { template } = structuredClone(named([...overlay, ...own], 'PodTemplate', RUNNER) as Template);
   const objects = [...own.filter(({ kind }) => kind !== 'PodTemplate'), podOf(template, settings.image)];
-  const claims = template.spec.volumes!.flatMap(({ ephemeral }) => ephemeral?.volumeClaimTemplate ?? []);
-  for (const each of [...objects, ...claims])
-    each.metadata = { ...each.metadata, labels: { ...each.metadata?.labels, [RUN_LABEL]: settings.mark } };
-  for (const { metadata } of objects) metadata.namespace = settings.namespace;
+  for (const object of objects) adopt(object, settings);
   return objects;
 }
 

@@ -4,7 +4,7 @@ import type { Service } from 'kubernetes-types/core/v1.d.ts';
 import type { NodePlace } from '../../../api/system.ts';
 import { entryOf } from '../../inputs/kubernetes/entry.ts';
 import { type Workload, workloadsOf } from '../../inputs/kubernetes/workloads.ts';
-import type { ContainerName } from '../../model/containers.ts';
+import { containerLabel } from '../../model/containers.ts';
 import { membersOf, type NamedGroup } from '../../model/groups.ts';
 import { type KubernetesObject, named } from '../../model/kubernetes.ts';
 import { podsOf, type Size, setOf } from './layout.ts';
@@ -32,7 +32,7 @@ export function slotsOf(manifest: WithChart, size: Size, domain: string): Slot[]
     });
   const workloads = workloadsOf(chart.objects, manifest.kubernetes!.operated);
   return containers!.members.map(({ service, replica }, position) => {
-    const label = nameOf({ service, replica }, containers!.members);
+    const label = containerLabel({ service, replica }, containers!.members);
     const member = members[position];
     if (member === undefined) return { workload: service, replica, name: label, label, group: service };
     const { name, group, index } = member;
@@ -45,11 +45,6 @@ export function slotsOf(manifest: WithChart, size: Size, domain: string): Slot[]
     };
     return { workload: service, replica, name, label: manifest.groups ? name : label, group: group.name, place };
   });
-}
-
-/** Names a pod as a scenario does: `db`, or `worker:1` for one of several. */
-export function nameOf({ service, replica }: ContainerName, members: readonly ContainerName[]): string {
-  return members.filter((member) => member.service === service).length === 1 ? service : `${service}:${replica}`;
 }
 
 /** A new pod of a Deployment has another name and address. These Services give each node and server a lasting one. */

@@ -9,8 +9,7 @@ import { Agent, type Dispatcher, request } from 'undici';
 import { WebSocket } from 'ws';
 import { orUndefined } from '../../../../basics/or_undefined.ts';
 import { GamedayError, hasCode } from '../../../model/error.ts';
-
-const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+import { ACCOUNT_FOLDER } from '../types.ts';
 
 /** The API group of each resource that the runner uses. */
 const GROUPS = {
@@ -57,9 +56,9 @@ const RETRY_MS = 1000;
 const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, close: 255 };
 
 export class Api {
-  readonly namespace = readFileSync(`${ACCOUNT}/namespace`, 'utf8');
+  readonly namespace = readFileSync(`${ACCOUNT_FOLDER}/namespace`, 'utf8');
   readonly #origin: string;
-  readonly #ca = readFileSync(`${ACCOUNT}/ca.crt`);
+  readonly #ca = readFileSync(`${ACCOUNT_FOLDER}/ca.crt`);
   /** A watch or a log may be silent for hours. */
   readonly #dispatcher = new Agent({ connect: { ca: this.#ca }, bodyTimeout: 0 });
 
@@ -116,7 +115,7 @@ export class Api {
 
 /** The kubelet replaces the token every hour. */
 function credentials() {
-  return { authorization: `Bearer ${readFileSync(`${ACCOUNT}/token`, 'utf8')}` };
+  return { authorization: `Bearer ${readFileSync(`${ACCOUNT_FOLDER}/token`, 'utf8')}` };
 }
 
 function executionOver(socket: WebSocket): Execution {

@@ -1,9 +1,10 @@
 /** Gives the members their pods, and lets new pods start unless a fault keeps their member down. */
 
 import type { Pod } from 'kubernetes-types/core/v1.d.ts';
+import { containerLabel } from '../../../model/containers.ts';
 import { isReady, type Named } from '../../../model/kubernetes.ts';
-import { nameOf, type Slot } from '../slots.ts';
-import { GATE, ROLE_LABEL, RUNNER, WORKLOAD_LABEL } from '../types.ts';
+import type { Slot } from '../slots.ts';
+import { GATE, isRunner, WORKLOAD_LABEL } from '../types.ts';
 import type { Api } from './api.ts';
 import { isLeaving, type PodMember } from './pod_member.ts';
 import type { Watched } from './watched.ts';
@@ -40,7 +41,7 @@ export class PodRoster {
       ({ service, replica }) => !planned.some((slot) => slot.workload === service && slot.replica === replica),
     );
     const slotOf = ({ service, replica }: (typeof found)[number]) => {
-      const name = nameOf({ service, replica }, found);
+      const name = containerLabel({ service, replica }, found);
       return { workload: service, replica, name, label: name, group: service };
     };
     return [...planned, ...more.map(slotOf)];
@@ -74,7 +75,7 @@ export class PodRoster {
   /** The pods that are meant to keep running, the oldest first. */
   #candidates(): Named<Pod>[] {
     const lasts = (pod: Named<Pod>) => pod.spec!.restartPolicy === 'Always' && !isLeaving(pod);
-    return this.pods.all.filter((pod) => lasts(pod) && pod.metadata.labels?.[ROLE_LABEL] !== RUNNER);
+    return this.pods.all.filter((pod) => lasts(pod) && !isRunner(pod));
   }
 
   /** An operator names what it makes after its resource. */

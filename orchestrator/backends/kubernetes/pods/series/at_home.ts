@@ -4,12 +4,12 @@ import type { ContainerStatus, Pod, Service } from 'kubernetes-types/core/v1.d.t
 import { inNamespace } from '../../../../inputs/kubernetes/monitors/made_up.ts';
 import type { Rendered } from '../../../../inputs/kubernetes/render.ts';
 import { type Named, ofKind, templateOf } from '../../../../model/kubernetes.ts';
-import { GAMEDAY, ROLE_LABEL, RUNNER, WORKLOAD_LABEL } from '../../types.ts';
+import { GAMEDAY, isRunner, WORKLOAD_LABEL } from '../../types.ts';
 import { HELD_IMAGE } from '../pod_member.ts';
 
 export function podsAtHome(pods: readonly Named<Pod>[], { objects, namespace }: Rendered): Named<Pod>[] {
   return pods
-    .filter(({ metadata }) => metadata.labels?.[ROLE_LABEL] !== RUNNER)
+    .filter((pod) => !isRunner(pod))
     .map(({ metadata, spec, status, ...pod }) => {
       const owner = objects.find(
         (each) => templateOf(each) && each.metadata.name === metadata.labels?.[WORKLOAD_LABEL],
