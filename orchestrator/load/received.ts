@@ -4,7 +4,7 @@
  */
 
 import type { Reception, Step } from '../members/front.ts';
-import type { NodeRecord, RunRecord } from '../model/record.ts';
+import type { RunRecord } from '../model/record.ts';
 import type { ReceivedRate } from '../model/routes.ts';
 import { nodeMatchers } from '../model/scrape_targets.ts';
 import { mean } from '../model/statistics.ts';
@@ -101,7 +101,7 @@ function ratesDuring(spans: readonly Span[], steps: readonly Step[], otherwise: 
 }
 
 /** Reads the sum of the request counters of each node. They also show requests through a Unix socket. */
-async function countedRequests(nodes: readonly NodeRecord[], { load }: Times, api: PromApi): Promise<Replicas> {
+async function countedRequests(nodes: RunRecord['nodes'], { load }: Times, api: PromApi): Promise<Replicas> {
   const { from, to = from } = load!;
   const grid = { fromMs: Math.max(from - 1000, to - COUNTED_SECONDS_MAX * 1000), toMs: Date.now(), stepMs: 1000 };
   const read = nodes.map(async (node) => {
