@@ -1,5 +1,5 @@
 /** Reads what may be missing, damaged or another user's, such as a file in `/proc` whose process has just ended. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, realpathSync, statSync } from 'node:fs';
 
 /** Returns the result of `read`, or undefined if it throws. */
 export function orUndefined<T>(read: () => T): T | undefined {
@@ -13,6 +13,15 @@ export function orUndefined<T>(read: () => T): T | undefined {
 /** Returns the text of a file, or an empty text if it cannot be read. */
 export function textOrEmpty(file: string): string {
   return orUndefined(() => readFileSync(file, 'utf8')) ?? '';
+}
+
+export function isFile(path: string): boolean {
+  return orUndefined(() => statSync(path).isFile()) === true;
+}
+
+/** Resolves symbolic links, so that a file has only one name. A path that does not exist stays as it is. */
+export function realPath(path: string): string {
+  return orUndefined(() => realpathSync(path)) ?? path;
 }
 
 /** Returns the parsed content of a file, or undefined if it cannot be read or is not JSON. Its type is not checked. */

@@ -3,11 +3,11 @@
  * project is nobody else's business.
  */
 import { isUtf8 } from 'node:buffer';
-import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
 import { parse } from 'yaml';
 import { PROJECT_ROOT } from '../../basics/installation.ts';
-import { orUndefined } from '../../basics/or_undefined.ts';
+import { orUndefined, realPath } from '../../basics/or_undefined.ts';
 import { knownSecrets } from '../../basics/secrets/mask.ts';
 import { isSecretFile, secretCells, secretFilesOfSettings } from '../../basics/secrets/secret_files.ts';
 import { helmParts } from '../inputs/kubernetes/helm.ts';
@@ -260,10 +260,6 @@ function wordsOf(code: string): Set<string> {
     (names!.match(/\w+/g) ?? []).map((name) => `${parent}.${name}`),
   );
   return new Set([...quoted, ...words, ...modules]);
-}
-
-function realPath(path: string): string {
-  return orUndefined(() => realpathSync(path)) ?? path;
 }
 
 /**

@@ -12,11 +12,11 @@
  */
 
 import { createHash } from 'node:crypto';
-import { accessSync, constants, existsSync, mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { accessSync, constants, existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
-import { orUndefined } from '../../basics/or_undefined.ts';
+import { orUndefined, realPath } from '../../basics/or_undefined.ts';
 import { GamedayError } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { AFTER_SUDO, noteWritten, tidy } from './housekeeping.ts';
@@ -187,11 +187,6 @@ function isOwnedByOtherUser(path: string): boolean {
   const own = process.getuid?.();
   const isOfSudoUser = own === 0 && String(owner) === process.env.SUDO_UID;
   return owner !== undefined && owner !== own && !isOfSudoUser;
-}
-
-/** Resolves symbolic links, so that a file has only one name. */
-function realPath(file: string): string {
-  return existsSync(file) ? realpathSync(file) : file;
 }
 
 /**

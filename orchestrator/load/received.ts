@@ -7,7 +7,7 @@ import type { Reception, Step } from '../members/front.ts';
 import type { RunRecord } from '../model/record.ts';
 import type { ReceivedRate } from '../model/routes.ts';
 import { nodeMatchers } from '../model/scrape_targets.ts';
-import { mean } from '../model/statistics.ts';
+import { mean, sum } from '../model/statistics.ts';
 import type { Span } from '../model/verdict.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 
@@ -122,10 +122,6 @@ async function countedRequests(nodes: RunRecord['nodes'], { load }: Times, api: 
 /** Returns the values without the highest `share` of them. */
 function lower(values: readonly number[], share: number): number[] {
   return values.toSorted((a, b) => a - b).slice(0, values.length - Math.floor(values.length * share));
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, value) => total + value, 0);
 }
 
 function variance(values: readonly number[]): number {

@@ -397,6 +397,10 @@ export function describeFaultRecord(fault: FaultRecord, labels: readonly string[
   return `${kind} ${target}${how && `, ${how}`}${where}${fault.event ? `, when ${fault.event.text}` : ''}${isPermanent ? ', never healed' : ''}`;
 }
 
+export function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
+  return injectedAt !== undefined && healedAt === undefined;
+}
+
 /** Returns an initial record for each planned injection of a fault. A roll adds those of its later steps itself. */
 export function initialFaultRecords(plan: FaultPlan): FaultRecord[] {
   const { name, kind, target, parameters, repeat, roll, isPermanent } = plan;

@@ -10,7 +10,7 @@ import { objectivesAt } from '../model/fault_objectives.ts';
 import { parseThreshold, selectionText } from '../model/k6_thresholds.ts';
 import { type PeakRecord, speedRatio } from '../model/peak.ts';
 import { lostNodes, stopsNodes } from '../model/permanent_faults.ts';
-import { type FaultRecord, initialFaultRecords, injectionName } from '../model/record.ts';
+import { type FaultRecord, initialFaultRecords, injectionName, isInForce } from '../model/record.ts';
 import { type LoadPlan, objectiveMetricName, type Scenario } from '../model/scenario.ts';
 import { canFail } from '../verdict/index.ts';
 
@@ -163,10 +163,6 @@ function createFaultMetrics(
   };
   for (const outcome of options.scenario.faults.flatMap(initialFaultRecords)) record(outcome);
   return record;
-}
-
-function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
-  return injectedAt !== undefined && healedAt === undefined;
 }
 
 /** Exports the thresholds of a script, so that dashboards can draw them. k6 does not push them. */

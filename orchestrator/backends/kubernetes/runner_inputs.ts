@@ -3,11 +3,11 @@
  * variables that their code names. A project may also hold hidden or unrelated files, which stay here.
  */
 
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { IS_CLONE } from '../../../basics/installation.ts';
-import { orUndefined } from '../../../basics/or_undefined.ts';
+import { isFile } from '../../../basics/or_undefined.ts';
 import { K6_LIBRARY } from '../../files/home_library.ts';
 import { readCode } from '../../files/javascript/code.ts';
 import type { LoadedScenario } from '../../inputs/scenario/load.ts';
@@ -124,8 +124,4 @@ export class RunnerInputs {
 function nearest(folder: string, path: string): string | undefined {
   if (existsSync(join(folder, path))) return join(folder, path);
   return folder === dirname(folder) ? undefined : nearest(dirname(folder), path);
-}
-
-function isFile(path: string): boolean {
-  return orUndefined(() => statSync(path).isFile()) === true;
 }

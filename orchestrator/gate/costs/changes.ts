@@ -3,6 +3,7 @@
 import type { Usage } from '../../members/member.ts';
 import { compare } from '../../model/comparison.ts';
 import { shown } from '../../model/requests/names.ts';
+import { sum } from '../../model/statistics.ts';
 import { CERTAIN_CHANGE, FIGURES, notableDifference } from '../figures.ts';
 import type { Cost, Side } from '../record.ts';
 import type { ByService } from './meter.ts';
@@ -90,8 +91,4 @@ function costOf(pairs: readonly Bills[], subject: Subject, amountOf: (bill: Bill
 
 function keysOf(pairs: readonly Bills[], mapOf: (bill: Bill) => ReadonlyMap<string, unknown>): string[] {
   return [...new Set(pairs.flatMap(({ base, head }) => [...mapOf(base).keys(), ...mapOf(head).keys()]))];
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, each) => total + each, 0);
 }

@@ -13,6 +13,7 @@ import { type Fields, isFields } from '../../inputs/compose/yaml_file.ts';
 import type { ScrapedContainers, TargetGroup } from '../../members/scraping.ts';
 import type { Cluster } from '../../members/types.ts';
 import { RUNTIME_METRIC } from '../../model/comparison.ts';
+import { serviceOf } from '../../model/members.ts';
 import { memberTarget, targetsOfPods } from '../../run/index.ts';
 
 const ANSWER_MS = 5000;
@@ -34,7 +35,7 @@ export function pagesOf(cluster: Cluster, manifest: SystemManifest): Page[] {
       .now()
       .filter(({ position, isMain, job }) => isMain && position !== undefined && (job ?? manifest.metrics))
       .map(({ labels, position }) => ({
-        service: serviceOf(all[position!]!),
+        service: serviceOf(all[position!]!.label),
         url: urlOf({ targets: [labels.__address__!], labels }),
       }));
   if (manifest.metrics === undefined) return [];
@@ -43,13 +44,8 @@ export function pagesOf(cluster: Cluster, manifest: SystemManifest): Page[] {
     // A node has no target if the team's collector scrapes it.
     const target =
       own ?? (scrapeTargets === undefined || nodes.includes(node) ? memberTarget(node, manifest) : undefined);
-    return target === undefined ? [] : [{ service: serviceOf(node), url: urlOf(target) }];
+    return target === undefined ? [] : [{ service: serviceOf(node.label), url: urlOf(target) }];
   });
-}
-
-/** Returns the name that a member shares with its replicas. */
-export function serviceOf({ label }: { readonly label: string }): string {
-  return label.replace(/[ :]\d+$/, '');
 }
 
 function urlOf({ targets, labels }: TargetGroup): string {

@@ -4,7 +4,8 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { messageOf } from '../../../basics/message_of.ts';
 import type { Usage } from '../../members/member.ts';
 import type { Cluster } from '../../members/types.ts';
-import { pagesOf, readCounters, serviceOf } from './counters.ts';
+import { serviceOf } from '../../model/members.ts';
+import { pagesOf, readCounters } from './counters.ts';
 
 export type ByService<T> = ReadonlyMap<string, T>;
 
@@ -19,8 +20,8 @@ export async function watchUsage({ all }: Cluster): Promise<() => Promise<ByServ
       const [member, before] = [members[index]!, first[index]];
       if (member.state !== 'running') continue;
       if (before === undefined || after === undefined) return undefined;
-      const { cpuSeconds = 0, memoryBytes = 0, receivedBytes = 0 } = services.get(serviceOf(member)) ?? {};
-      services.set(serviceOf(member), {
+      const { cpuSeconds = 0, memoryBytes = 0, receivedBytes = 0 } = services.get(serviceOf(member.label)) ?? {};
+      services.set(serviceOf(member.label), {
         cpuSeconds: cpuSeconds + Math.max(0, after.cpuSeconds - before.cpuSeconds),
         memoryBytes: after.memoryBytes && memoryBytes + after.memoryBytes,
         receivedBytes: after.receivedBytes && receivedBytes + after.receivedBytes - (before.receivedBytes ?? 0),

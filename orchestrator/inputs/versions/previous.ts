@@ -1,6 +1,6 @@
 /** Reads the version of a Compose project from which a deployment starts. */
 
-import { existsSync, mkdtempSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join, relative, resolve } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -8,7 +8,7 @@ import { globSync } from 'tinyglobby';
 import type { SystemManifest } from '../../../api/system.ts';
 import { byName } from '../../../basics/by_name.ts';
 import { messageOf } from '../../../basics/message_of.ts';
-import { orUndefined } from '../../../basics/or_undefined.ts';
+import { orUndefined, realPath } from '../../../basics/or_undefined.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { GamedayError, hasCode } from '../../model/error.ts';
 import { identify } from '../../programs/process/process_tree.ts';
@@ -130,9 +130,12 @@ export async function previousOfRef(ref: string, present: Present, folder: strin
   // The checkout has the repository's whole path. So the project keeps its name, and no `..` leads out of the folder.
   const tree = join(folder, root);
   const written = await readCheckout(repository, version, folder, present);
-  const isChanged = (path: string) => changed.some((file) => isBelow(real(path), file) || isBelow(file, real(path)));
+  const isChanged = (path: string) =>
+    changed.some((file) => isBelow(realPath(path), file) || isBelow(file, realPath(path)));
   const old = withPaths(written, (path, ...others) =>
-    isBelow(root, real(path)) && [path, ...others].some(isChanged) ? join(tree, relative(root, real(path))) : path,
+    isBelow(root, realPath(path)) && [path, ...others].some(isChanged)
+      ? join(tree, relative(root, realPath(path)))
+      : path,
   );
   const used = Object.values(present.layout.project.services).flatMap((service) => [
     ...(service.build?.context ? [service.build.context] : []),
@@ -141,7 +144,7 @@ export async function previousOfRef(ref: string, present: Present, folder: strin
   ]);
   const migrations = changed.filter(
     (file) =>
-      MIGRATION.test(relative(root, file)) && existsSync(file) && used.some((path) => isBelow(real(path), file)),
+      MIGRATION.test(relative(root, file)) && existsSync(file) && used.some((path) => isBelow(realPath(path), file)),
   );
   return {
     name: version.name,
@@ -257,10 +260,6 @@ function holdsCode(path: string): boolean {
 /** Prisma and Diesel name the folder of a migration, and not its file. */
 function migrationName(file: string): string {
   return /^(migration|up|down)\.sql$/.test(basename(file)) ? basename(join(file, '..')) : basename(file);
-}
-
-function real(path: string): string {
-  return orUndefined(() => realpathSync(path)) ?? path;
 }
 
 function mistake(message: string, hint?: string): GamedayError {

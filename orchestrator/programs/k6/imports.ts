@@ -1,10 +1,10 @@
 /** Reads a load script with the files that it imports, and checks that k6 can load them. k6 itself would fail only after the nodes have started. */
 
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, parse, relative, resolve, sep } from 'node:path';
 import { globSync } from 'tinyglobby';
 import { PROJECT_ROOT } from '../../../basics/installation.ts';
-import { orUndefined } from '../../../basics/or_undefined.ts';
+import { isFile } from '../../../basics/or_undefined.ts';
 import { nearest } from '../../../basics/suggestion.ts';
 import { K6_LIBRARY, k6Library, writeHomeLibrary } from '../../files/home_library.ts';
 import { type Code, type Import, isTypeScript, joinCode, readCode } from '../../files/javascript/code.ts';
@@ -72,10 +72,6 @@ export function importsModule({ imports }: Code, pattern: RegExp): boolean {
 export function mayLoadMore(script: string): boolean {
   const code = codeOf(script);
   return code.unread.length > 0 || importsModule(code, /^https:/) || code.calls.some(({ name }) => name === 'require');
-}
-
-function isFile(path: string): boolean {
-  return orUndefined(() => statSync(path).isFile()) === true;
 }
 
 function isFound(each: Import): boolean {

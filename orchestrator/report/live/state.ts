@@ -4,7 +4,7 @@ import { counted } from '../../../basics/counted.ts';
 import type { Firing } from '../../model/firing.ts';
 import { formatClock, formatOffset, formatSeconds } from '../../model/format.ts';
 import { memberLabels, namesOfNodes } from '../../model/members.ts';
-import { describeFaultRecord, type FaultRecord, injectionName, type RunRecord } from '../../model/record.ts';
+import { describeFaultRecord, type FaultRecord, injectionName, isInForce, type RunRecord } from '../../model/record.ts';
 import { clientsText, recoveryOf, recoveryText } from '../../model/recovery.ts';
 import type { Entry, Headline, LiveState, Tone } from '../../print/live_data.ts';
 import { findingsSoFar } from '../../verdict/index.ts';
@@ -134,10 +134,6 @@ function faultsAt(input: StateInput, at: number): string[] {
   const last = before.sort((one, other) => one.healedAt! - other.healedAt!).at(-1);
   if (last === undefined) return ['No fault had been injected.'];
   return [faultSentence(input, last, `had ended at ${formatTime(input, last.healedAt!)}`)];
-}
-
-function isInForce({ injectedAt, healedAt }: FaultRecord): boolean {
-  return injectedAt !== undefined && healedAt === undefined;
 }
 
 function faultsInForce(input: StateInput): string[] {

@@ -13,7 +13,7 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { getCACertificates, setDefaultCACertificates } from 'node:tls';
 import type { Document } from 'yaml';
-import { parseJson, textOrEmpty } from '../../../basics/or_undefined.ts';
+import { jsonOrUndefined } from '../../../basics/or_undefined.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { withTimeLimit } from '../../../basics/time_limit.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
@@ -55,7 +55,7 @@ export class RemoteCopy {
   /** Starts the forwarder. A resumed run finds its receiver, and the port to which its Prometheus sends, in `RECEIVER_FILE`. */
   static async start(given: Endpoint | undefined, run: RunPlace): Promise<RemoteCopy | undefined> {
     const file = join(run.path, RECEIVER_FILE);
-    const { endpoint = given, port = 0 } = parseJson<{ endpoint: Endpoint; port: number }>(textOrEmpty(file)) ?? {};
+    const { endpoint = given, port = 0 } = jsonOrUndefined<{ endpoint: Endpoint; port: number }>(file) ?? {};
     if (endpoint === undefined) return undefined;
     // Like Prometheus, the forwarder trusts the system's certificate authorities.
     if (endpoint.url.startsWith('https:'))
