@@ -20,7 +20,7 @@ export interface Dependencies {
   targetOf(name: string): string | undefined;
 }
 
-/** Its `names` end with the hosts that have stand-ins. */
+/** The dependencies including the outside hosts that have stand-ins. Those hosts come last in `names`. */
 export interface AllDependencies extends Dependencies {
   /** Whether the name is that of a stand-in, which takes only the kinds in `STAND_IN_FAULTS`. */
   isStandIn(name: string): boolean;

@@ -7,7 +7,7 @@ import { SAME } from './targets.ts';
 
 /** The members that no other word of the groups names. */
 export const REST = 'rest';
-/** Each number stands for another node, which no other word names. The seed draws them. */
+/** Matches `any:N`. The seed draws a different node for each N, among the nodes that no other word of the groups names. */
 const DRAWN = /^any:\d+$/;
 
 /** Returns each such word of the groups once. */

@@ -184,7 +184,7 @@ function ofStarts(rollout: Rollout): Harm | undefined {
   if (rollout.from === undefined || ofJobs(rollout) !== undefined) return undefined;
   const migrates = migratesAtStart(rollout);
   const subject = ({ member }: Phase) => `the migration at the start of ${member}${filesText(rollout)}`;
-  // After a gap, the callers may need time of their own.
+  // Replacing the only replica leaves a gap from which callers need time to recover, so that phase counts only with a migration.
   const mixed = phasesOf(rollout, 'mixed').filter(({ isOnlyReplica }) => migrates || !isOnlyReplica);
   const failing = mixed.find((phase) => failuresText([phase], rollout));
   if (failing !== undefined) {
@@ -218,7 +218,7 @@ function ofReplacements(rollout: Rollout): Harm[] {
   });
 }
 
-/** One dropped request is enough, unless the service drops some anyway. Other failures may be the service's usual ones. */
+/** One dropped request is harm, unless the service also drops requests outside the rollout. Other failures may be its usual ones. */
 function ofSupervised(rollout: Rollout, { way, service, flaws, isDependency }: Supervised): Harm[] {
   const phases = phasesOf(rollout, 'stop', 'mixed', 'gap');
   const lostIn = (some: readonly Phase[]) => Math.max(countsOf(some).failed, countsOf(some).dropped);

@@ -9,7 +9,7 @@
 export const SPEED_DEPENDENCES = ['latency', 'progress', 'never'] as const;
 export type DeclaredDependence = (typeof SPEED_DEPENDENCES)[number];
 
-/** Only a rule without the annotation can have the last one. */
+/** A rule cannot declare `progress_outside_faults`: it is inferred for a rule without the annotation. */
 export type SpeedDependence = DeclaredDependence | 'progress_outside_faults';
 
 interface Rule {

@@ -83,7 +83,7 @@ export interface Watcher {
   keep?(state: Pick<ResumeState, 'plan' | 'segment' | 'earlierSegments' | 'toxiproxyUrl' | 'clockSteps'>): void;
 }
 
-/** Only `runExperiment` makes, starts and cleans up one. In between, call `load`, `recover` and `check` in this order. */
+/** `runExperiment` creates, starts and cleans up an experiment. In between, call `load`, `recover` and `check` in this order. */
 export class Experiment {
   readonly #context: RunContext;
   readonly #driver: ClusterDriver;

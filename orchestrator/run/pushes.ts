@@ -190,7 +190,7 @@ export class Pushes {
     journal.update({ pushed: { sources, intervalAtHomeMs: this.#shortenedFromMs, unknownStore } });
   }
 
-  /** Notes where a process sends its metrics at home. */
+  /** Records the stores to which a process would send its metrics outside a run. */
   #noteStore(name: string, environment: Variables): void {
     const { journal } = this.#context;
     const stores = metricsExporters(environment).map(({ address: { host }, protocol }) =>

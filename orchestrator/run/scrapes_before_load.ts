@@ -5,7 +5,7 @@ import type { RunRecord } from '../model/record.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { PromApi } from '../programs/prometheus/api.ts';
 
-/** So many scrapes without any other request show whether a service counts them. */
+/** This many scrapes without any other request are enough to show whether a service counts scrapes as requests. */
 const IDLE_SCRAPES = 3;
 
 /** Waits for the idle scrapes if a criterion has `stretch: auto`, and returns the fields for the record. */

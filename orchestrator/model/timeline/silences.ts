@@ -35,7 +35,7 @@ function silenceOf({ seconds, end }: Timeline, routes: readonly Route[], of?: st
     busySeconds += 1;
   }
   const isSilent = end - servedUntil > Math.max(CALM_MS, of === undefined ? 0 : TIMES_USUAL * usualMs);
-  // One request of a route that only began the load, such as a login, is no outage of that route.
+  // A route that is called only at the start, such as a login, falls silent by design. So only a regular route can have an outage.
   const isRegular = busySeconds >= (of === undefined ? 1 : TIMES_USUAL);
   if (!isSilent || !isRegular || lastWaitingAt < lastServedAt - 1000 || lastWaitingAt === 0) return undefined;
   return { from: servedUntil, to: end, failed: 0, isOpen: true, ...(of !== undefined && { of }) };

@@ -14,7 +14,7 @@ export interface Stretch {
   readonly isSure: boolean;
 }
 
-/** So few failures may be chance. */
+/** Up to this many failures may be chance, so they prove nothing on their own. */
 export const FAILED_FEW = 2;
 /** Evidence is the logarithm of a likelihood ratio, so 12 is about one chance in 160,000. */
 const EVIDENCE = { sure: 12, suspect: 6, different: 5, healthy: 7 };

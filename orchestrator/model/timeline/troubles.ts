@@ -30,7 +30,7 @@ const SLOW_FACTOR = 2;
 export const REQUESTS_MIN = 3;
 /** A trouble has ended if this many requests after it would have been bad otherwise, and lasts below the other. */
 const AVOIDED = { ended: 9, lasts: 3 };
-/** At a low rate, a calm of this length makes up for the requests. */
+/** At a low rate, few requests can prove a calm. So one that lasts this long needs less evidence. */
 export const LONG_CALM_MS = 10_000;
 /** k6 pushes only the share of a check that has passed. Each push stands for at least this many. */
 const CHECKS_IN_PUSH = 2;

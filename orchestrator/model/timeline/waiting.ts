@@ -83,7 +83,7 @@ export class Waiting {
     return isSure ? counted : [...counted, ...this.#stuckUsers(end, counted.length > 0)];
   }
 
-  /** As many requests were interrupted as k6 took users away soon after they began. At its end it takes all. */
+  /** Counts a request as interrupted for each user that k6 removed soon after the request began. At its end k6 removes all users. */
   #withInterrupted(record: RunRecord, found: readonly Omit<Unanswered, 'interrupted'>[]): Unanswered[] {
     const patiences = new Map([...this.#usual].map(([route, tally]) => [route, 1000 * (tally.quantile(0.99) ?? 0)]));
     // k6 times the requests of a batch under their own names.

@@ -31,7 +31,7 @@ const WAIT_MS = { sample: 300, meters: 10_000 };
 const DISK_GAP_MS = 200;
 /** Before Linux 6.2, descriptors are counted by listing them. */
 const DESCRIPTORS_PER_MS = 2000;
-/** Each meter is a process, so a larger cluster gets none. */
+/** Each meter is a process, so a cluster with more members than this gets no meters. */
 const METERS_MAX = 32;
 
 type Pace = (typeof PACES)['usage'];
@@ -148,7 +148,7 @@ export class MemberSampler {
     for (let lastCostMs = 0; !signal.aborted;) {
       const begunAt = performance.now();
       const costMs = await pass().catch(() => 0);
-      // One slow pass may be chance.
+      // One slow pass may be chance, so the pause follows the cheaper of the last two.
       const dueAt = begunAt + Math.max(everyMs, Math.min(PAUSE_MS_MAX, Math.min(costMs, lastCostMs) * factor));
       lastCostMs = costMs;
       await delay(Math.max(1, dueAt - performance.now()), undefined, { signal, ref: false }).catch(() => undefined);

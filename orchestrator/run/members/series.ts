@@ -118,7 +118,7 @@ export class MemberSeries {
     this.#figures = { ...this.#figures, ...figures };
   }
 
-  /** Of a shared limit, a member has what the others leave. */
+  /** If members share a memory limit, the limit of one is what the others do not use. */
   #memoryLimit(all: readonly MemberSeries[]): number | undefined {
     const { memoryLimitBytes, sharedMemoryBytes } = this.#figures;
     if (memoryLimitBytes === undefined || sharedMemoryBytes === undefined) return memoryLimitBytes;

@@ -19,7 +19,7 @@ import { memberTarget } from './scrape.ts';
 export interface ChartTarget {
   /** Absent if no monitor has it, and it is scraped as the manifest says. */
   readonly job?: ScrapeJob;
-  /** With `__address__`. */
+  /** The labels include `__address__`. */
   readonly labels: Labels;
   readonly position?: number | undefined;
   /** Whether it stands for its member. */

@@ -9,14 +9,14 @@ import { jsonOrUndefined } from '../../../../basics/or_undefined.ts';
 import { Exchange, type Failure, HEAD_BYTES_MAX, refuse, reset } from './exchange.ts';
 import { type News, Patience, type Route, type Surroundings } from './patience.ts';
 
-/** By `host:port`, as Prometheus asks for it. */
+/** The key of a route is the `host:port` that Prometheus asks for. */
 export type Routes = ReadonlyMap<string, Route>;
 
 /** In this header Prometheus says how long it waits. Exporters such as blackbox give up shortly before. */
 const TIMEOUT_HEADER = 'x-prometheus-scrape-timeout-seconds';
 
 const routes: Routes = new Map((await json(process.stdin)) as [string, Route][]);
-/** By the head of the request. */
+/** Scrapes count as one target if their requests have the same head, which is the key. */
 const targets = new Map<string, Patience>();
 const around: Surroundings = {
   news: () => jsonOrUndefined<News>(process.argv[2]!),

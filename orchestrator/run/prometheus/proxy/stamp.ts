@@ -22,7 +22,7 @@ export function stamped({ headers, body }: Page, timeMs: number): Buffer {
   return Buffer.from(timed.join('\n'), 'latin1');
 }
 
-/** Of two values of a field the last counts, so the time goes before the metric's own fields. */
+/** Puts the time before each metric's own fields. In protobuf the last value of a field wins, so a metric's own time is kept. */
 function stampedFamilies(page: Buffer, timeMs: number): Buffer {
   const time = Buffer.from([TIMESTAMP, ...varint(timeMs)]);
   const parts: Buffer[] = [];

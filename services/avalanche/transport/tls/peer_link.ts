@@ -12,10 +12,10 @@ export interface PeerPlace {
 
 export interface PeerLinkOptions {
   readonly credentials: Credentials;
-  /** Made of these, once for all links. */
+  /** It is built from `credentials` once, and all links share it. */
   readonly secureContext: SecureContext;
   readonly identify: Identify;
-  /** Between two looks at whether the peer is still there. */
+  /** The time between two checks that the peer is still there. */
   readonly checkMs: number;
   /** Called on every transition; `reason` says why a connection was lost or could not be made. */
   readonly onState: (isOpen: boolean, reason: string | null) => void;
