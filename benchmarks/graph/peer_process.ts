@@ -9,6 +9,7 @@ import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { createServer as createSocketServer } from 'node:net';
 import { join } from 'node:path';
+import { Worker } from 'node:worker_threads';
 import { WebSocket, WebSocketServer } from 'ws';
 import type { Doc } from 'yjs';
 import { plainRequest } from '../../services/kit/fast_path/plain_request.ts';
@@ -64,28 +65,38 @@ async function yjsNode(onElement: OnElement): Promise<Store> {
 }
 
 /**
- * The least that a node of the graph has to do: it stores a change in the graph's database, and then sends it as JSON.
- * Those of others are stored with the next of its own. It has no GUN, hashes, checks, indexes or metrics.
+ * The least that a node of the graph has to do: a thread stores a change in SQLite, and then it is sent as JSON. Those
+ * of others are stored with the next of its own. It has no GUN, hashes, checks, indexes or metrics.
  */
 async function bareNode(onElement: OnElement): Promise<Store> {
-  const { OperationStore } = await import('../../services/graph/storage/operation_store.ts');
   mkdirSync(directory, { recursive: true });
-  const { store } = await OperationStore.open(directory, String);
+  const thread = new Worker(new URL('./bare_store.ts', import.meta.url), { workerData: join(directory, 'bare.db') });
   const socket = new WebSocket(`ws://${HOST}:${server}`);
-  const unsaved: { hash: string; text: string }[] = [];
+  const unsaved: string[] = [];
+  const show = (text: string) => onElement(...(JSON.parse(text) as [string, Written]));
   socket.on('message', (data) => {
     const text = String(data);
-    const [id, written] = JSON.parse(text) as [string, Written];
-    onElement(id, written);
-    unsaved.push({ hash: id, text });
+    show(text);
+    unsaved.push(text);
   });
+  const own: string[] = [];
+  let isStoring = false;
+  const storeAndSend = async () => {
+    isStoring = true;
+    while (own.length > 0) {
+      const batch = own.splice(0);
+      thread.postMessage([...unsaved.splice(0), ...batch]);
+      await once(thread, 'message');
+      for (const text of batch) socket.send(text);
+      for (const text of batch) show(text);
+    }
+    isStoring = false;
+  };
   await once(socket, 'open');
   return {
-    async write(id, written) {
-      const text = JSON.stringify([id, written]);
-      await store.write({ add: [...unsaved.splice(0), { hash: id, text }] });
-      socket.send(text);
-      onElement(id, written);
+    write(id, written) {
+      own.push(JSON.stringify([id, written]));
+      if (!isStoring) void storeAndSend();
     },
   };
 }
