@@ -6,7 +6,12 @@ import { completeManifest } from '../../orchestrator/inputs/manifest/complete.ts
 export type Peer = 'gun' | 'yjs' | 'yjs-stored' | 'bare';
 
 /** The flags of Node with which the graph runs. */
-const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge', '--no-memory-reducer'];
+const SHORT_PAUSES = [
+  '--max-semi-space-size=1',
+  '--no-parallel-scavenge',
+  '--no-memory-reducer',
+  '--heap-growing-percent=100',
+];
 
 /** As a system of its own, so that it is started and ended like ours. */
 export function peerManifest(peer: Peer): SystemManifest {

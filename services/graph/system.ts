@@ -10,12 +10,17 @@ import { nodeCommand } from '../kit/node_command.ts';
 import { checkers } from './checked.ts';
 import { MISBEHAVIOURS, NODE_FAULT_KINDS } from './faults/fault_set.ts';
 
-/**
- * Flags of Node. Nearly all that a node keeps of a change stays, and V8 copies it twice before it counts as old. With little room for young objects that
- * takes under a millisecond at a time, too little to be worth waking other threads for. V8's memory reducer would take a lighter load for idleness,
- * and stop the node twice to compact its heap.
- */
-const SHORT_PAUSES = ['--max-semi-space-size=1', '--no-parallel-scavenge', '--no-memory-reducer'] as const;
+/** Flags of Node. */
+const SHORT_PAUSES = [
+  // Nearly all that a node keeps of a change stays, and V8 copies it twice before it counts as old. With little room for
+  // young objects that takes under a millisecond at a time, too little to be worth waking other threads for.
+  '--max-semi-space-size=1',
+  '--no-parallel-scavenge',
+  // The reducer takes a lighter load for idleness, and then stops the node twice to compact its heap.
+  '--no-memory-reducer',
+  // V8 would start a full collection whenever the heap has grown by a few megabytes, and find little to free.
+  '--heap-growing-percent=100',
+] as const;
 
 /** The comma-separated URLs at which a node reaches the relays, through a link's proxy if there is one. */
 function relaysFor(node: NodePlace, { backing = [], nodes, links }: ClusterPlan): string {
