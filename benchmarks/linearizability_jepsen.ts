@@ -2,7 +2,7 @@
  * Jepsen's histories of registers beside Porcupine: the answers, the time of the checkers alone, and that of the whole
  * programs. `node benchmarks/linearizability_jepsen.ts [--failed-cas mismatch] [--rounds 5] [FILE…]`
  *
- * Without files it makes an easy history of 100,000 operations, with `--per-key 100` on each key. `--gameday PATH` times
+ * Without files it makes an easy history of `--operations 100000`, with `--per-key 100` on each key. `--gameday PATH` times
  * another program than this clone under this Node, such as the installed one.
  */
 import { spawnSync } from 'node:child_process';
@@ -25,7 +25,6 @@ import { PORCUPINE, Porcupine, writeHistories } from './porcupine.ts';
 /** The time that each side gets for one history. */
 const LIMIT_SECONDS = DEFAULTS.timeLimitMs / 1000;
 const CLONE = [process.execPath, join(import.meta.dirname, '../bin/gameday.mjs')];
-const EASY_OPERATIONS = 100_000;
 
 function historyIn(file: string, settings: Settings): History {
   const { calls } = readRecording(readFileSync(file));
@@ -63,23 +62,25 @@ async function main(): Promise<void> {
     options: {
       'failed-cas': { type: 'string', default: DEFAULTS.failedCas },
       rounds: { type: 'string', default: '5' },
+      operations: { type: 'string', default: '100000' },
       'per-key': { type: 'string', default: '100' },
       gameday: { type: 'string' },
     },
   });
   const failedCas = CHOICES.failedCas.find((choice) => choice === flags['failed-cas']);
   const count = Number(flags.rounds);
+  const operations = Number(flags.operations);
   const perKey = Number(flags['per-key']);
-  if (failedCas === undefined || !(count >= 1) || !(perKey >= 1))
+  if (failedCas === undefined || !(count >= 1) || !(operations >= 1) || !(perKey >= 1))
     throw new Error(
-      `expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] [--per-key N] [--gameday PATH] [FILE…]`,
+      `expected [--failed-cas ${CHOICES.failedCas.join('|')}] [--rounds N] [--operations N] [--per-key N] [--gameday PATH] [FILE…]`,
     );
   const binary = await buildGoModule('porcupine');
   if (binary === null)
     return console.error(`skipped: ${PORCUPINE} is built with Go, but no recent Go version was found`);
   using folder = mkdtempDisposableSync(join(tmpdir(), 'gameday-benchmark-'));
   const files = positionals.length > 0 ? positionals : [join(folder.path, 'history.edn')];
-  if (positionals.length === 0) writeFileSync(files[0]!, easyHistory(EASY_OPERATIONS, perKey));
+  if (positionals.length === 0) writeFileSync(files[0]!, easyHistory(operations, perKey));
   const program = flags.gameday === undefined ? CLONE : [flags.gameday];
   const histories = files.map((file) => historyIn(file, { failedCas }));
   await using file = await writeHistories(

@@ -143,6 +143,11 @@ export class HistoryBuilder {
   add(operation: Operation): void {
     const problem = whyInvalid(operation);
     if (problem !== undefined) throw new RangeError(problem);
+    this.addValid(operation);
+  }
+
+  /** Takes an operation without checking it, from code that makes only valid ones. */
+  addValid(operation: Operation): void {
     if (this.#length === this.#kinds.length) this.#grow(2 * this.#length);
     const row = this.#length++;
     const { key, value, expected, steps } = operation;

@@ -123,7 +123,7 @@ class Translation {
     if (!this.#isNilAbsent)
       for (const key of new Set(calls.map((call) => call.key))) builder.add(this.#firstWrite(key));
     for (let node = 0; node < calls.length; node++)
-      if (isJudged(calls[node]!, this.#input)) builder.add(this.#operationOf(calls[node]!, node));
+      if (isJudged(calls[node]!, this.#input)) builder.addValid(this.#operationOf(calls[node]!, node));
     return builder.finish();
   }
 

@@ -33,6 +33,15 @@ describe('EdnReader', () => {
     expect(textIn(`[${atoms}]`)).toBe(`[${atoms}]`);
   });
 
+  it('tells short vectors apart, also from atoms, and counts the lines of those that are repeated', () => {
+    const values = Array.from(
+      { length: 10_000 },
+      (_, number) => `[${number % 3000} "]"] [${number % 7}] :k${number % 3000}`,
+    );
+    expect(textIn(`[${values.join(' ')}]`)).toBe(`[${values.join(' ')}]`);
+    expect(() => textIn('[[1\n2] [1\n2] }')).toThrow(expect.objectContaining({ line: 3 }));
+  });
+
   it.each([
     ['[1\n"a\nb"\n}', { line: 4, isCutOff: false }],
     ['{:a}', { line: 1, isCutOff: false }],

@@ -50,8 +50,7 @@ const DEPTH_MAX = 200;
 const DISCARDS_MAX = 8;
 /** Every integer with this many digits fits into a number exactly. */
 const DIGITS_EXACT = 15;
-const ATOMS_CACHED = 1024;
-const VECTORS_CACHED = 512;
+const VALUES_CACHED = 2048;
 const CACHED_LENGTH_MAX = 24;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 
@@ -69,14 +68,12 @@ export class EdnReader {
   /** By byte: 1 if it may begin something that is no value. */
   readonly #mayBeSkipped = new Uint8Array(256).fill(1, 0, SPACE + 1);
   /**
-   * A cache of recent keywords and short strings, by a hash of a few of their bytes. A history repeats the same few all
-   * the time.
+   * A cache of recent keywords, short strings and short vectors, by a hash of their bytes. A history repeats the same
+   * few all the time.
    */
-  readonly #atoms: (string | undefined)[] = new Array(ATOMS_CACHED);
-  /** For each of those atoms: where it stands in the bytes, and its length there. */
-  readonly #atomPlaces = new Uint32Array(2 * ATOMS_CACHED);
-  /** A cache of recent short vectors, by a hash of their bytes. */
-  readonly #vectors: ((Passage & { readonly items: Value }) | undefined)[] = new Array(VECTORS_CACHED).fill(undefined);
+  readonly #cached: Value[] = new Array(VALUES_CACHED).fill(null);
+  /** For each of those values: where it stands in the bytes, and its length there. */
+  readonly #places = new Uint32Array(2 * VALUES_CACHED);
   /** The items of the open collections. An array that grew item by item would take four times the memory. */
   readonly #stack: Value[] = [];
   #top = 0;
@@ -257,13 +254,26 @@ export class EdnReader {
       hash = (Math.imul(hash, 31) + byte) | 0;
     } while (open > 0 && at < limit);
     if (open > 0) return this.#readItems(CLOSE_VECTOR, depth);
-    const slot = hash & (VECTORS_CACHED - 1);
-    const known = this.#vectors[slot];
-    if (known !== undefined && this.takeAgain(known)) return known.items;
+    const slot = hash & (VALUES_CACHED - 1);
+    if (this.#isCached(slot, from, at)) {
+      this.#at = at;
+      return this.#cached[slot]!;
+    }
     const line = this.#line;
     const items = this.#readItems(CLOSE_VECTOR, depth);
-    this.#vectors[slot] = { from, length: this.#at - from, lines: this.#line - line, items };
+    if (this.#line === line) this.#cache(slot, from, items);
     return items;
+  }
+
+  #isCached(slot: number, from: number, to: number): boolean {
+    return this.#places[2 * slot + 1] === to - from && this.#isSame(this.#places[2 * slot]!, from, to - from);
+  }
+
+  /** Remembers the value that has just been taken, and that began at `from`. */
+  #cache(slot: number, from: number, value: Value): void {
+    this.#cached[slot] = value;
+    this.#places[2 * slot] = from;
+    this.#places[2 * slot + 1] = this.#at - from;
   }
 
   #readItems(close: number, depth: number): Value[] {
@@ -396,14 +406,12 @@ export class EdnReader {
     this.#at = to;
     if (length > CACHED_LENGTH_MAX) return bytes.toString('utf8', from, to);
     const last = bytes[to - 1]! * 7919 + bytes[Math.max(to - 2, from)]! * 541;
-    const slot = (last + bytes[from + (length >> 1)]! * 31 + length * 1021) & (ATOMS_CACHED - 1);
-    const earlier = this.#atomPlaces[2 * slot]!;
-    if (this.#atomPlaces[2 * slot + 1] === length && this.#isSame(earlier, from, length)) return this.#atoms[slot]!;
+    const slot = (last + bytes[from + (length >> 1)]! * 31 + length * 1021) & (VALUES_CACHED - 1);
+    // No atom is spelled like a vector.
+    if (this.#isCached(slot, from, to)) return this.#cached[slot] as string;
     const text = bytes.toString('utf8', from, to);
     const atom = bytes[from] === QUOTE ? text : interned(text);
-    this.#atoms[slot] = atom;
-    this.#atomPlaces[2 * slot] = from;
-    this.#atomPlaces[2 * slot + 1] = length;
+    this.#cache(slot, from, atom);
     return atom;
   }
 }
