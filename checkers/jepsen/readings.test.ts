@@ -7,6 +7,14 @@ const write = (value: string, answer = value) => done('write', value, answer);
 const validity = async (history: string, settings?: Settings) => (await judged(history, settings)).valid;
 const unknown = (flag: string) => ({ valid: 'unknown', findings: [], reason: expect.stringContaining(flag) });
 
+describe('the first values of several registers', () => {
+  it.each([1, 12])('are in doubt for each of the %i that did not begin empty', async (count) => {
+    const begun = Array.from({ length: count }, (_, key) => read(`[${key} 7]`, `[${key} nil]`));
+    const history = edn(write('[99 1]'), read('[99 1]', '[99 nil]'), ...begun);
+    expect(await judged(history, { model: 'cas-register' })).toMatchObject(unknown('--initial 7'));
+  });
+});
+
 describe('a model that is taken from the operations', () => {
   it.each([
     ['rows', 'cas-register', edn(write('1'), write('2'), read('#{1 2}'))],

@@ -35,26 +35,35 @@ type Initial = (key: string) => string;
 export async function checkRegister(input: ModelInput): Promise<Answer> {
   const { initial, run } = input.settings;
   const deadline = performance.now() + input.limits.timeLimitMs;
-  const answer = await check(input, () => initial ?? DEFAULTS.initial);
+  const { answer, mayBeWrong } = await check(input, () => initial ?? DEFAULTS.initial);
   if (initial !== undefined || run !== undefined || answer.findings.length === 0) return answer;
   const isModelGiven = input.settings.model !== undefined;
-  const lenient = (await withFirstValues(input, isModelGiven, deadline)) ?? answer;
+  const suspects = byKey(input.calls.filter(({ key }) => mayBeWrong(key)));
+  const lenient = (await withFirstValues(input, suspects, isModelGiven, deadline)) ?? answer;
   if (!isModelGiven || lenient.findings.length === 0) return lenient;
   // The model begins empty, as in Knossos, but its user may not have thought of that.
-  const doubt = (await withFirstValues(input, false, deadline))?.doubt;
+  const doubt = (await withFirstValues(input, suspects, false, deadline))?.doubt;
   return doubt === undefined ? lenient : { ...lenient, notes: [doubt, ...lenient.notes] };
 }
 
-/** Judges the registers with the first values that suit them best. Resolves with undefined if those are all nil. */
-async function withFirstValues(input: ModelInput, prefersNil: boolean, deadline: number): Promise<Answer | undefined> {
+/**
+ * Judges the registers with the first values that suit them best. Resolves with undefined if those are all nil.
+ * @param suspects the calls of each register that may be wrong if it begins empty
+ */
+async function withFirstValues(
+  input: ModelInput,
+  suspects: ReadonlyMap<string, readonly Call[]>,
+  prefersNil: boolean,
+  deadline: number,
+): Promise<Answer | undefined> {
   const assumed = new Map<string, string>();
-  for (const [key, calls] of byKey(input.calls)) {
+  for (const [key, calls] of suspects) {
     const value = bestFirstValue({ ...input, calls }, prefersNil, deadline);
     if (value !== NIL) assumed.set(key, value);
   }
   if (assumed.size === 0) return undefined;
   const limits = { ...input.limits, timeLimitMs: Math.max(0, deadline - performance.now()) };
-  const lenient = await check({ ...input, limits }, (key) => assumed.get(key) ?? NIL);
+  const { answer: lenient } = await check({ ...input, limits }, (key) => assumed.get(key) ?? NIL);
   const [key, value] = [...assumed][0]!;
   const assumption = `${keyPrefix(key)}the register may have begun with ${shownValue(value)}`;
   if (lenient.findings.length > 0)
@@ -83,19 +92,27 @@ function bestFirstValue(input: ModelInput, prefersNil: boolean, deadline: number
 }
 
 /** A mutex is a register that `acquire` changes from free to held, and `release` back. */
-export function checkMutex(input: ModelInput): Promise<Answer> {
-  return check(input, () => FREE);
+export async function checkMutex(input: ModelInput): Promise<Answer> {
+  return (await check(input, () => FREE)).answer;
 }
 
-async function check(input: ModelInput, initial: Initial): Promise<Answer> {
+async function check(
+  input: ModelInput,
+  initial: Initial,
+): Promise<{ answer: Answer; mayBeWrong(key: string): boolean }> {
   const { timeLimitMs, memoryLimitBytes, usesThreads } = input.limits;
   const history = registerHistory(input, initial);
   const options = { timeLimitMs, memoryLimitBytes };
   const result = usesThreads
     ? await checkLinearizability(history, { ...options, sharesMemory: true })
     : checkLinearizabilityAtOnce(history, options);
-  const findings = result.violations.map((violation) => explained(violation, input, initial(violation.key)));
-  return { findings, doubt: whyUndecided(result), notes: notesOn(input, result) };
+  const { violations, violatingKeys } = result;
+  const findings = violations.map((violation) => explained(violation, input, initial(violation.key)));
+  return {
+    answer: { findings, doubt: whyUndecided(result), notes: notesOn(input, result) },
+    // A result names only the first of the wrong keys.
+    mayBeWrong: (key) => violations.length < violatingKeys || violations.some((violation) => violation.key === key),
+  };
 }
 
 type Recorded = Pick<ModelInput, 'calls' | 'settings'>;
