@@ -69,6 +69,7 @@ function roomLayer(room: string, files = `orchestrator/${room}/`): Layer {
       'loadtests/profiles.ts',
       'loadtests/step_tags.ts',
       'loadtests/workloads/list.ts',
+      'loadtests/workloads/load.ts',
     ],
     testsMay: ['orchestrator/', 'checkers/', 'services/', 'package.json'],
     packages: 'all',

@@ -151,10 +151,7 @@ test('operations that are sent at once have processes of their own, and a compar
   const clocks = { wall: () => 1000, monotonic: () => null };
   const history = new History({ process: 0, clocks, write: (line) => lines.push(JSON.parse(line)) });
   const compared = { operation: 'compare_and_set', key: 'k', value: 'b', expected: 'a' } as const;
-  history.runAll(
-    () => ({ node: 2 }),
-    () => [{ ...compared, outcome: 'refused' }, null, { ...compared, outcome: 'unknown' }],
-  );
+  history.open()(2, () => [{ ...compared, outcome: 'refused' }, null, { ...compared, outcome: 'unknown' }]);
   expect(lines).toEqual([
     { ...compared, process: 0, start: 1000, end: 1001, outcome: 'refused', node: 2 },
     { ...compared, process: 2_000_000, start: 1000, end: null, outcome: 'unknown', node: 2 },

@@ -127,7 +127,7 @@ export class History {
    * @param observe null when nothing was observed and nothing can have happened: a definite refusal is no operation
    */
   run<R extends Reply>(perform: () => OperationResult<R>, observe: (result: OperationResult<R>) => Observation | null) {
-    return this.runAll(perform, (result) => [observe(result)]);
+    return this.#record(perform, observe);
   }
 
   /**
@@ -138,38 +138,44 @@ export class History {
     perform: () => OperationResult<R>,
     observe: (result: OperationResult<R>) => Observation | null,
   ) {
-    return this.runAll(
-      perform,
-      (result) => [observe(result)],
-      () => ({ node: 0, observations: [observe(UNANSWERED as never)] }),
-    );
+    return this.#record(perform, observe, () => ({ node: 0, observations: [observe(UNANSWERED as never)] }));
   }
 
-  /** Like `run`, for operations that are sent to one node at once. Each has the start and the end of them all. */
-  runAll<Result extends { readonly node: number }>(
+  #record<Result extends { readonly node: number }>(
     perform: () => Result,
-    observe: (result: Result) => readonly (Observation | null)[],
+    observe: (result: Result) => Observation | null,
     unanswered?: Unanswered,
   ): Result {
+    const end = this.open(unanswered);
+    const result = perform();
+    end(result.node, () => [observe(result)]);
+    return result;
+  }
+
+  /**
+   * Begins operations that are sent to one node at once. Call the result as soon as all are answered. Each has the start and the end
+   * of them all.
+   */
+  open(unanswered?: Unanswered): (node: number, observe: () => readonly (Observation | null)[]) => void {
     const { clocks, write } = this.#options;
     // Once an operation is enough: a step between two of them shows at the end of the second.
     if (this.#offset === null) this.#watchClock();
     const start = clocks.wall();
     const announced = this.#announce(start, unanswered);
-    const result = perform();
-    const answeredAt = clocks.wall() + 1;
-    this.#watchClock();
-    this.#lastNode = result.node;
-    observe(result).forEach((observation, place) => {
-      this.#isLastUnknown = observation?.outcome === 'unknown';
-      const process = this.#options.process + place * PROCESSES_APART;
-      if (observation === null && announced[place]) this.#options.announce!(`{"noEffect":${process}}`);
-      if (observation === null) return;
-      const { operation, key, value, expected, steps, session, outcome, node = result.node } = observation;
-      const end = outcome === 'unknown' ? null : answeredAt;
-      write(JSON.stringify({ process, operation, key, value, expected, steps, session, start, end, outcome, node }));
-    });
-    return result;
+    return (asked, observe) => {
+      const answeredAt = clocks.wall() + 1;
+      this.#watchClock();
+      this.#lastNode = asked;
+      observe().forEach((observation, place) => {
+        this.#isLastUnknown = observation?.outcome === 'unknown';
+        const process = this.#options.process + place * PROCESSES_APART;
+        if (observation === null && announced[place]) this.#options.announce!(`{"noEffect":${process}}`);
+        if (observation === null) return;
+        const { operation, key, value, expected, steps, session, outcome, node = asked } = observation;
+        const end = outcome === 'unknown' ? null : answeredAt;
+        write(JSON.stringify({ process, operation, key, value, expected, steps, session, start, end, outcome, node }));
+      });
+    };
   }
 
   /** For an operation whose attempts were recorded one by one: one of them may still happen. */

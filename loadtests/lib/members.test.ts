@@ -2,6 +2,7 @@ import { expect, test } from '@jest/globals';
 import { MEMBERS_FRESH_MS, Members } from './members.ts';
 import { Operations } from './operation.ts';
 import { Random } from './random.ts';
+import { runBlocking, waitFor } from './steps.ts';
 
 test('a client asks again only when its list is old, and keeps the list if the run does not answer', () => {
   const answers = [null, [0, 2], null];
@@ -34,6 +35,11 @@ test('no attempt goes to a node that is no member, whoever chooses it', () => {
   });
   const refuse = () => ({ status: 0, errorCode: 1212, seconds: 0 });
   operations.run(refuse, 0);
-  operations.runAt(() => 2, refuse);
+  runBlocking(
+    operations.steps(
+      (attempt) => waitFor(refuse(attempt)),
+      () => 2,
+    ),
+  );
   expect([...asked].sort()).toEqual([1, 3]);
 });

@@ -5,10 +5,10 @@
  * series of a counter is touched, with 0, whenever any of them is. Then "no failures" is a rate of 0 and not an absent series.
  */
 import { Counter, Gauge, Trend } from 'k6/metrics';
+import type { ClientMetrics, LoadListener, OperationKind } from './client.ts';
 import type { AttemptOutcome } from './operation.ts';
 import { ATTEMPT_OUTCOMES } from './operation.ts';
 
-export type OperationKind = 'write' | 'read';
 const OPERATION_KINDS: readonly OperationKind[] = ['write', 'read'];
 
 const operations = new Counter('operations');
@@ -24,13 +24,7 @@ const iterationsEnded = new Counter('iterations_ended');
 const operationsSucceeded = new Counter('operations_succeeded');
 const historyLines = new Counter('history_lines');
 
-/** Is told of all that is counted. */
-export interface LoadListener {
-  operation(operation: OperationKind, ok: boolean, seconds: number): void;
-  attempt(node: number, outcome: AttemptOutcome, error?: string): void;
-}
-
-export class LoadMetrics {
+export class LoadMetrics implements ClientMetrics {
   readonly #planned: number;
   readonly #listener: LoadListener | undefined;
   readonly #touchEveryMs: number;
@@ -61,8 +55,16 @@ export class LoadMetrics {
    * history, which then proves nothing (orchestrator/checking).
    */
   iteration(run: () => void): void {
-    iterationsBegun.add(1);
+    this.iterationBegun();
     run();
+    this.iterationEnded();
+  }
+
+  iterationBegun(): void {
+    iterationsBegun.add(1);
+  }
+
+  iterationEnded(): void {
     iterationsEnded.add(1);
   }
 

@@ -2,6 +2,7 @@
  * One client operation: attempts at several nodes until one succeeds, the request is refused for good, or the deadline passes.
  * Pure: time, sleeping, randomness and the request itself are given, so that it is tested without k6.
  */
+import { type Later, runBlocking, type Steps, waitFor } from './steps.ts';
 import { type TracedAttempt, type Tracer, traceparentOf } from './tracing.ts';
 
 /** The result of one attempt. `status` 0 means no response, and `errorCode` is k6's reason. */
@@ -96,7 +97,7 @@ export interface OperationOptions {
   readonly attemptTimeoutSeconds: number;
   /** Seconds since any fixed moment. */
   readonly now: () => number;
-  readonly sleep: (seconds: number) => void;
+  readonly sleep: (seconds: number) => Later<void>;
   readonly random: { float(): number; below(limit: number): number };
   /** Told of every attempt, for the metrics. */
   readonly onAttempt: (node: number, outcome: AttemptOutcome, error?: string) => void;
@@ -136,17 +137,14 @@ export class Operations {
    * @param preferred index of the node to ask first; any when absent
    */
   run<R extends Reply>(send: (attempt: Attempt) => R, preferred?: number): OperationResult<R> {
-    const { random, nodes } = this.#options;
-    const choose = (last?: number) =>
-      this.#healthy(last === undefined ? this.#member(preferred ?? random.below(nodes)) : (last + 1) % nodes);
-    return this.runAt(choose, send);
+    return runBlocking(this.steps((attempt) => waitFor(send(attempt)), this.#inTurn(preferred)));
   }
 
   /**
-   * Like `run`, for a client that chooses its nodes itself.
-   * @param choose returns the node for an attempt, given that of the attempt before
+   * Like `run`, for a client that may run outside k6.
+   * @param choose returns the node for an attempt, given that of the attempt before; by default the nodes take turns
    */
-  runAt<R extends Reply>(choose: (last?: number) => number, send: (attempt: Attempt) => R): OperationResult<R> {
+  *steps<R extends Reply>(send: (attempt: Attempt) => Steps<R>, choose = this.#inTurn()): Steps<OperationResult<R>> {
     const { deadlineSeconds, attemptTimeoutSeconds, now, sleep, random, onAttempt, tracer } = this.#options;
     const { isPatient, nodes } = this.#options;
     let node = this.#member(choose());
@@ -157,7 +155,7 @@ export class Operations {
     for (let attempts = 1; ; attempts += 1) {
       const sent = now();
       const timeoutSeconds = Math.min(attemptTimeoutSeconds, deadlineSeconds - (sent - start));
-      const reply = send({ node, timeoutSeconds, traceparent: trace && traceparentOf(trace, attempts) });
+      const reply = yield* send({ node, timeoutSeconds, traceparent: trace && traceparentOf(trace, attempts) });
       const outcome = attemptOutcome(reply);
       onAttempt(reply.isUnsent ? -1 : (reply.node ?? node), outcome, reply.error);
       this.#suspectUntil[node] = ['refused', 'timeout', 'broken'].includes(outcome) ? now() + 1 : 0;
@@ -173,9 +171,15 @@ export class Operations {
         traced.push({ node, from: sent * 1000, to: (sent + reply.seconds) * 1000, error });
       if (final && traced.length > 0) tracer?.record(trace, traced);
       if (final) return { ok, reply, node, seconds: attempts === 1 ? reply.seconds : seconds, attempts, uncertain };
-      sleep(wait);
+      yield sleep(wait);
       node = this.#member(choose(node));
     }
+  }
+
+  #inTurn(preferred?: number): (last?: number) => number {
+    const { random, nodes } = this.#options;
+    return (last) =>
+      this.#healthy(last === undefined ? this.#member(preferred ?? random.below(nodes)) : (last + 1) % nodes);
   }
 
   /** The node if it is a member, or else any member. */

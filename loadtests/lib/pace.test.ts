@@ -1,6 +1,7 @@
 import { describe, expect, test } from '@jest/globals';
 import type { ClosedLoad } from './environment.ts';
 import { Pace } from './pace.ts';
+import { runBlocking } from './steps.ts';
 
 /** One user that does all operations, one after the other, each in `seconds`; returns when they began. */
 function begins(closed: ClosedLoad, durationSeconds: number, seconds: number): number[] {
@@ -11,7 +12,7 @@ function begins(closed: ClosedLoad, durationSeconds: number, seconds: number): n
   };
   const pace = new Pace({ closed, durationSeconds, now: () => time, sleep, completed: () => completed });
   return Array.from({ length: closed.count }, (_, iteration) => {
-    pace.wait(iteration, 100);
+    runBlocking(pace.wait(iteration, 100));
     const begin = time - 100;
     time += seconds;
     completed += 1;
@@ -51,7 +52,7 @@ describe('Pace', () => {
       sleep,
       completed,
     });
-    pace.wait(3, 0);
+    runBlocking(pace.wait(3, 0));
     expect(time).toBeCloseTo(1.7, 1);
   });
 

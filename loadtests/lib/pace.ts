@@ -3,6 +3,7 @@
  * its scenario; or in bursts. A client that is late begins at once, and nothing is dropped. Pure: clock and counters are given.
  */
 import type { ClosedLoad } from './environment.ts';
+import type { Later, Steps } from './steps.ts';
 
 export interface PaceOptions {
   readonly closed: ClosedLoad;
@@ -10,7 +11,7 @@ export interface PaceOptions {
   readonly durationSeconds: number;
   /** Seconds since any fixed moment. */
   readonly now: () => number;
-  readonly sleep: (seconds: number) => void;
+  readonly sleep: (seconds: number) => Later<void>;
   /** Operations that have ended, of all clients. */
   readonly completed: () => number;
 }
@@ -32,17 +33,17 @@ export class Pace {
    * @param iteration its number, from 0, among those of all clients
    * @param start when the load began, on the clock of `now`
    */
-  wait(iteration: number, start: number): void {
+  *wait(iteration: number, start: number): Steps {
     const { closed, durationSeconds, now, sleep, completed } = this.#options;
     const { size, pauseSeconds } = closed.burst ?? { size: 1, pauseSeconds: 0 };
     const first = iteration - (iteration % size);
     if (closed.burst !== undefined && first > this.#entered) {
       this.#entered = first;
-      while (completed() < first) sleep(LOOK_SECONDS);
-      if (pauseSeconds > 0) sleep(pauseSeconds);
+      while (completed() < first) yield sleep(LOOK_SECONDS);
+      if (pauseSeconds > 0) yield sleep(pauseSeconds);
     }
     const due = start + (durationSeconds * first) / closed.count;
     const wait = due - now();
-    if (wait > 0) sleep(wait);
+    if (wait > 0) yield sleep(wait);
   }
 }

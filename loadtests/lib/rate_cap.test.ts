@@ -1,5 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { RateCap, type RateCapOptions } from './rate_cap.ts';
+import { runBlocking } from './steps.ts';
 
 /** When one of four clients at 8/s begins its operations, which take these times, in a load of 3 s. */
 function starts(...seconds: number[]): (number | 'over')[] {
@@ -13,7 +14,7 @@ function startsWith(options: Partial<RateCapOptions>, seconds: number[]): (numbe
   };
   const cap = new RateCap({ clients: 4, ratePerSecond: 8, durationSeconds: 3, now: () => time, sleep, ...options });
   return seconds.map((length) => {
-    const start = cap.wait(100) ? time - 100 : 'over';
+    const start = runBlocking(cap.wait(100)) ? time - 100 : 'over';
     sleep(length);
     return start;
   });

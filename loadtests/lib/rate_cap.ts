@@ -3,6 +3,7 @@
  * moments, so they contend as much as without a cap. Time that a client has lost is not made up for. Pure: the clock is given.
  */
 import { afterIdle, type IdleTimes } from './idle.ts';
+import type { Later, Steps } from './steps.ts';
 
 export interface RateCapOptions {
   readonly clients: number;
@@ -14,7 +15,7 @@ export interface RateCapOptions {
   readonly durationSeconds: number;
   /** Seconds since any fixed moment. */
   readonly now: () => number;
-  readonly sleep: (seconds: number) => void;
+  readonly sleep: (seconds: number) => Later<void>;
 }
 
 /** k6 ends the load a moment after the time that it states, and would start a client again and again until then. */
@@ -35,12 +36,12 @@ export class RateCap {
    * Returns true when the next operation may begin, or false when the load is over before that.
    * @param start when the load began, on the clock of `now`
    */
-  wait(start: number): boolean {
+  *wait(start: number): Steps<boolean> {
     const { ratePerSecond, idle, durationSeconds, now, sleep } = this.#options;
     const elapsed = now() - start;
     const due = ratePerSecond === 0 ? afterIdle(idle, elapsed) : this.#takeTurn(elapsed);
-    if (due >= durationSeconds) sleep(Math.max(0, durationSeconds - elapsed) + END_SECONDS);
-    else if (due > elapsed) sleep(due - elapsed);
+    if (due >= durationSeconds) yield sleep(Math.max(0, durationSeconds - elapsed) + END_SECONDS);
+    else if (due > elapsed) yield sleep(due - elapsed);
     return due < durationSeconds;
   }
 

@@ -1,6 +1,7 @@
 /** A correct store of entries for tests of workloads. The first attempt of each operation gets no answer, and does nothing. */
 import type { Observation } from '../lib/history.ts';
 import { Random } from '../lib/random.ts';
+import { type Steps, waitFor } from '../lib/steps.ts';
 import type { Answered, Call, Store } from '../workloads/workload.ts';
 
 export class FakeWorkloadStore implements Store {
@@ -28,17 +29,19 @@ export class FakeWorkloadStore implements Store {
     return `name-${++this.#names}`;
   }
 
-  perform<C extends Call<never>>(next: () => C, { isPreparation } = { isPreparation: false }): Answered<C> {
+  perform<C extends Call<never>>(next: () => C, { isPreparation } = { isPreparation: false }): Steps<Answered<C>> {
     const [first, call] = [next(), next()];
     const answer = this.#answer(call) as never;
     this.lines.push(...[first.unanswered, call.answered(answer)].filter((line) => line !== null));
     this.methods.add(call.method);
     if (!isPreparation) this.counted += 1;
-    return { call, answer };
+    return waitFor({ call, answer });
   }
 
-  performMany<C extends Call<never>>(count: number, next: () => C): Answered<C>[] {
-    return Array.from({ length: count }, () => this.perform(next, { isPreparation: true }));
+  *performMany<C extends Call<never>>(count: number, next: () => C): Steps<Answered<C>[]> {
+    const answered = [];
+    while (answered.length < count) answered.push(yield* this.perform(next, { isPreparation: true }));
+    return answered;
   }
 
   #answer({ method, arguments: given }: Call<never>): string | boolean | null {

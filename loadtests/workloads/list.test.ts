@@ -1,4 +1,5 @@
 import { expect, test } from '@jest/globals';
+import { runBlocking, waitFor } from '../lib/steps.ts';
 import { FakeWorkloadStore } from '../testing/workload_store.ts';
 import { register } from './kinds/register.ts';
 import { set } from './kinds/set.ts';
@@ -11,8 +12,9 @@ const CALLS = ['write', 'read', 'readAll', 'compareAndSet', 'writes.batch', 'rea
 function after(workload: Workload, mix: Mix, keys = 8): FakeWorkloadStore {
   const store = new FakeWorkloadStore(keys);
   const choices = choicesOf(workload, mix, CALLS);
-  const shared = workload.setUp(store, choices);
-  for (let count = 0; count < 400; count++) workload.operate(store, shared, choose(choices, store.random.float()));
+  const shared = runBlocking(workload.setUp(store, choices));
+  for (let count = 0; count < 400; count++)
+    runBlocking(workload.operate(store, shared, choose(choices, store.random.float())));
   return store;
 }
 
@@ -44,8 +46,8 @@ test.each([1, 1000])('with %i keys, comparisons succeed often and are refused of
 });
 
 test('register gives up if its keys cannot be created', () => {
-  const store = Object.assign(new FakeWorkloadStore(8), { performMany: () => [] });
-  expect(() => register.setUp(store)).toThrow('could not create its keys: only 0 of 8');
+  const store = Object.assign(new FakeWorkloadStore(8), { performMany: () => waitFor([]) });
+  expect(() => runBlocking(register.setUp(store))).toThrow('could not create its keys: only 0 of 8');
 });
 
 test('set deletes only acknowledged keys, each once, and keeps many however heavy the deletes are', () => {

@@ -2,13 +2,12 @@
  * A client that only reads, always at the same node, on connections that the bridge has opened before the load. So
  * reads reach a node whose writes and new sessions hang. They are in the history, and in no figure of the load.
  */
-import { sleep } from 'k6';
-import exec from 'k6/execution';
 import type { LoadInput } from '../lib/environment.ts';
 import { afterIdle } from '../lib/idle.ts';
-import { askRoles, LATE } from './bridge.ts';
+import type { Steps } from '../lib/steps.ts';
+import { LATE } from './bridge.ts';
 import { readerNumber, readerSeconds } from './reader_plan.ts';
-import { WorkloadUser } from './user.ts';
+import { type Host, WorkloadUser } from './user.ts';
 import type { Answered, Call } from './workload.ts';
 
 /** A reader sleeps in steps of at most this, so that it ends soon after a counted load. */
@@ -34,36 +33,36 @@ export class Reader extends WorkloadUser {
   #hasSkipped = false;
 
   /** @param leaders null with `send_to: any`; otherwise the reader reads only while its node says that it leads */
-  constructor(input: LoadInput, node: number, leaders: readonly number[] | null) {
-    super(input, readerNumber(node), leaders);
+  constructor(input: LoadInput, node: number, leaders: readonly number[] | null, host: Host) {
+    super(input, readerNumber(node), leaders, host);
     this.#node = node;
     this.#needsLeader = leaders !== null;
-    this.#startsAt = exec.scenario.startTime / 1000;
+    this.#startsAt = host.runtime.startSeconds();
     this.#endsAt = this.#startsAt + readerSeconds(input);
   }
 
   /** How far the other clients have come. */
   override get operationNumber(): number {
-    return exec.instance.iterationsCompleted;
+    return this.host.runtime.completed();
   }
 
   /** Calls `read` at this rate until the load ends. Time that a read has lost is not made up for. */
-  readUntilEnd(perSecond: number, read: (() => void) | undefined): void {
+  *readUntilEnd(perSecond: number, read: (() => Steps) | undefined): Steps {
     let dueAt = now() + this.random.float() / perSecond;
     while (!this.#isOver()) {
       const waitSeconds = Math.min(dueAt, this.#endsAt) - now();
       if (waitSeconds > 0) {
-        sleep(Math.min(waitSeconds, STEP_SECONDS));
+        yield this.host.runtime.sleep(Math.min(waitSeconds, STEP_SECONDS));
         continue;
       }
       dueAt = now() + 1 / perSecond;
       if (read === undefined || this.#isIdle() || !this.#mayRead()) continue;
-      for (let draws = 0; draws < DRAWS_MAX && (draws === 0 || this.#hasSkipped); draws++) read();
+      for (let draws = 0; draws < DRAWS_MAX && (draws === 0 || this.#hasSkipped); draws++) yield* read();
     }
   }
 
   /** Makes one attempt. After one without an answer the next waits longer, since a node may give a stale answer late. */
-  override perform<C extends Call<never>>(next: () => C): Answered<C> | null {
+  override *perform<C extends Call<never>>(next: () => C): Steps<Answered<C> | null> {
     const { attemptTimeoutSeconds, deadlineSeconds } = this.input;
     const limit = this.#wasLate ? deadlineSeconds : attemptTimeoutSeconds;
     const timeoutSeconds = Math.max(READ_SECONDS_MIN, Math.min(limit, this.#endsAt - now()));
@@ -71,7 +70,7 @@ export class Reader extends WorkloadUser {
     const [key] = call.arguments;
     this.#hasSkipped = now() - (this.#elsewhere.get(key) ?? 0) < ELSEWHERE_SECONDS;
     if (this.#hasSkipped) return null;
-    const reply = this.send({ node: this.#node, timeoutSeconds }, [call])[0]!;
+    const reply = (yield* this.send({ node: this.#node, timeoutSeconds }, [call]))[0]!;
     if ((reply.node ?? -1) >= 0 && reply.node !== this.#node) this.#elsewhere.set(key, now());
     this.#wasLate = reply.status === LATE;
     return reply.status === 200 ? { call, answer: reply.answer as never } : null;
@@ -79,7 +78,7 @@ export class Reader extends WorkloadUser {
 
   #isOver(): boolean {
     const { closed } = this.input;
-    const isCounted = closed !== undefined && exec.instance.iterationsCompleted >= closed.count;
+    const isCounted = closed !== undefined && this.host.runtime.completed() >= closed.count;
     return isCounted || now() > this.#endsAt - READ_SECONDS_MIN;
   }
 
@@ -90,6 +89,6 @@ export class Reader extends WorkloadUser {
 
   #mayRead(): boolean {
     if (this.isMember?.(this.#node) === false) return false;
-    return !this.#needsLeader || askRoles(this.input.targets[0]!)[this.#node] === 'leader';
+    return !this.#needsLeader || this.host.bridge.roles()[this.#node] === 'leader';
   }
 }

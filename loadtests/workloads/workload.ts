@@ -1,8 +1,9 @@
 /**
  * The interface of a ready-made workload. A new one is a file in `kinds/` and a line in `list.ts`. These files import
- * nothing of k6, because the orchestrator reads them too.
+ * nothing of k6, because a trial runs them in the bridge.
  */
 import type { Observation } from '../lib/history.ts';
+import type { Steps } from '../lib/steps.ts';
 
 /** @typeParam Shared what `setUp` hands to every client, as JSON */
 export interface Workload<Shared = unknown> {
@@ -30,9 +31,9 @@ export interface Workload<Shared = unknown> {
    * Runs before the load of each k6 process. Its operations are in the history, but do not count as load.
    * @param mix what the clients will choose from
    */
-  setUp(store: Store, mix?: readonly Chosen[]): Shared;
+  setUp(store: Store, mix?: readonly Chosen[]): Steps<Shared>;
   /** One operation of one client. */
-  operate(store: Store, shared: Shared, chosen: Chosen): void;
+  operate(store: Store, shared: Shared, chosen: Chosen): Steps;
 }
 
 /** A kind of operation. The connection's `writes` and `reads` are further ways of the kinds that call `write` and `read`. */
@@ -90,7 +91,10 @@ export interface Store {
    * @param next makes the call of one attempt; no two may write the same value
    * @param options `isPreparation`: another operation follows if this one is answered, and only that counts as load
    */
-  perform<C extends Call<never>>(next: () => C, options?: { readonly isPreparation: boolean }): Answered<C> | null;
+  perform<C extends Call<never>>(
+    next: () => C,
+    options?: { readonly isPreparation: boolean },
+  ): Steps<Answered<C> | null>;
   /** For the set-up: so many operations, several at a time. Returns fewer if none is answered for a whole deadline. */
-  performMany<C extends Call<never>>(count: number, next: () => C): Answered<C>[];
+  performMany<C extends Call<never>>(count: number, next: () => C): Steps<Answered<C>[]>;
 }

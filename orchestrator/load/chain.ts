@@ -16,7 +16,7 @@ import type { Segment } from '../model/segment.ts';
 import type { K6 } from '../programs/k6/k6.ts';
 import { addressing } from './addressing.ts';
 import { connectedNodes } from './connected_nodes.ts';
-import type { LoadContext } from './context.ts';
+import type { Load, LoadContext } from './context.ts';
 import { nextStartMs } from './head_start.ts';
 import { type PartOfLoad, Segments } from './segments.ts';
 import { SpeedMeter } from './speed_meter.ts';
@@ -38,7 +38,7 @@ const SETUP_AHEAD_MS = 5000;
 const LATE_MS = 1000;
 const POLL_MS = 100;
 
-export class LoadChain {
+export class LoadChain implements Load {
   readonly #context: LoadContext;
   readonly #segments: Segments;
   readonly #failure = new AbortController();
@@ -121,6 +121,10 @@ export class LoadChain {
       this.#isSilenced = false;
       await Promise.all(resumes.map((resume) => resume()));
     };
+  }
+
+  async end(): Promise<void> {
+    await this.k6?.end();
   }
 
   async stop(graceMs: number): Promise<void> {

@@ -16,3 +16,17 @@ export interface LoadContext extends RunContext {
   /** Called every second; throws when the run cannot go on. */
   readonly onTick: () => void;
 }
+
+/** The load of an experiment. Call `calibrate`, `begin` and `finish` in this order, and then `close`. */
+export interface Load {
+  calibrate(): Promise<void>;
+  /** Resolves when the set-up is over, and the operations begin. */
+  begin(durationMs: number): Promise<void>;
+  /** Resolves when the load has ended, and that is recorded. Throws LOAD_FAILED. */
+  finish(): Promise<void>;
+  /** Asks the load to end before its time. */
+  end(): Promise<void>;
+  close(): void;
+  /** Stops its processes. */
+  stop(graceMs: number): Promise<void>;
+}

@@ -69,6 +69,8 @@ export interface ClusterOptions
   readonly ports?: readonly Readonly<Record<string, number>>[];
   /** Puts proxies on the connections between nodes. Called once all addresses are known, before anything starts. */
   readonly openLinks?: (dialled: readonly DialledLink[]) => Promise<readonly LinkPlan[]>;
+  /** If set, the bridge runs the workload in the place of k6, and writes the history into this file. */
+  readonly bridgeHistoryFile?: string | undefined;
   /** Whether a fault waits for a line of a log. */
   readonly followsLogs?: boolean;
   /** Whether a fault will add, remove or replace a node. */

@@ -47,7 +47,12 @@ export interface BridgeOrder {
   readonly connections: number;
   /** What the driver may dial. Containers, and nodes that run elsewhere, may announce addresses that the plan lacks. */
   readonly reach: 'cluster' | 'other hosts' | 'anywhere';
+  /** If set, `POST /load` runs a workload inside the bridge, which writes the history into this file. */
+  readonly historyFile?: string | undefined;
 }
+
+/** The answer to `POST /load` has one line when the set-up is over, and one with the counters of k6's summary at the end. */
+export type LoadNews = { readonly beganAt: number } | { readonly counts: Readonly<Record<string, number>> };
 
 /** The answer to `GET /state`. */
 export interface BridgeState {

@@ -2,7 +2,7 @@
 import type { Agent, IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { withTimeLimit } from '../../basics/time_limit.ts';
-import { type Calls, type ConnectionMethods, LEADER, TIMEOUT_HEADER } from '../model/bridge.ts';
+import { type Calls, type ConnectionMethods, LEADER, type LoadNews, TIMEOUT_HEADER } from '../model/bridge.ts';
 import type { ShardMap } from '../model/shards.ts';
 
 /** How much longer than its call to the driver the bridge may take to answer. */
@@ -82,8 +82,13 @@ export function logAtBridge(url: string, name: string, signal: AbortSignal): Asy
   return linesOf(`${url}/logs/${encodeURIComponent(name)}`, signal);
 }
 
-async function* linesOf<Item>(url: string, signal: AbortSignal): AsyncIterable<Item> {
-  const response = await send(url, 'GET', {}, signal);
+/** Runs a workload inside the bridge. Here `url` is that of the bridge itself. */
+export function loadAtBridge(url: string, input: string, signal: AbortSignal): AsyncGenerator<LoadNews> {
+  return linesOf(`${url}/load`, signal, input);
+}
+
+async function* linesOf<Item>(url: string, signal: AbortSignal, body?: string): AsyncGenerator<Item> {
+  const response = await send(url, body === undefined ? 'GET' : 'POST', {}, signal, body);
   let rest = '';
   for await (const chunk of response.setEncoding('utf8')) {
     const lines = (rest + chunk).split('\n');

@@ -21,7 +21,9 @@ import { ownCheckersOf } from '../inputs/manifest/own_checkers.ts';
 import { toolPaths } from '../inputs/manifest/systems.ts';
 import { scriptFile } from '../inputs/scenario/script_file.ts';
 import { LoadChain } from '../load/chain.ts';
+import type { Load, LoadContext } from '../load/context.ts';
 import { type Fence, openFence } from '../load/fence/fence.ts';
+import { LoadInBridge } from '../load/in_bridge.ts';
 import { serveMembers } from '../load/member_list.ts';
 import { closeHistories } from '../load/open_operations.ts';
 import { optionWarnings } from '../load/option_warnings.ts';
@@ -64,6 +66,8 @@ export interface Watcher {
   readonly checkers?: CheckerMetrics;
   /** Called before the members start, or before the faults of a killed run are undone. */
   beforeStart?(): Promise<void>;
+  /** Replaces some of the options that the scenario and the run's folder give the driver. */
+  readonly clusterOptions?: Partial<ClusterOptions>;
   /** Set to get `observations`. */
   readonly isObserving?: true;
   phase?(phase: 'starting' | 'loading' | 'settling'): void;
@@ -92,7 +96,9 @@ export class Experiment {
   readonly #exits: ExitLog;
   readonly #clock = new ClockWatch();
   #cluster: Cluster | undefined;
-  #load: LoadChain | undefined;
+  #load: Load | undefined;
+  /** The same, unless the bridge makes the load. */
+  #chain: LoadChain | undefined;
   #loadWatch: LoadWatch | undefined;
   #loadStartedAt = 0;
 
@@ -107,8 +113,8 @@ export class Experiment {
       seed: options.seed,
       lastWrite: followWrites(context.journal.directory.path),
       isObserving: watcher.isObserving,
-      silencers: { orchestrator: () => watcher.silence?.() ?? (async () => {}), load: () => this.#load!.pause() },
-      pressure: async () => this.#load?.k6?.pressure(),
+      silencers: { orchestrator: () => watcher.silence?.() ?? (async () => {}), load: () => this.#chain!.pause() },
+      pressure: async () => this.#chain?.k6?.pressure(),
       onChange: (outcome) => this.#faultChanged(outcome),
       onMembers: () => {
         this.#noteNodes();
@@ -132,7 +138,7 @@ export class Experiment {
   }
 
   get meter(): SpeedMeter | undefined {
-    return this.#load?.meter;
+    return this.#chain?.meter;
   }
 
   enter(phase: PhaseName, expectedMs: number): void {
@@ -180,17 +186,20 @@ export class Experiment {
     for (const message of optionWarnings(loaded.scenario.load, process.env)) emit({ type: 'warning', message });
     using members = loaded.scenario.faults.some(changesMembers) ? await serveMembers(this.cluster.nodes) : undefined;
     using fence = await openFence(this.#context, this.cluster, [...this.#targets, members?.url ?? []].flat());
-    const chain = this.#newChain(members?.url, fence);
-    this.#load = chain;
-    await (killedRun === undefined ? this.#beginLoad(chain) : this.#resumeLoad(chain, killedRun));
-    this.#loadWatch = this.#watchLoad(chain);
+    const context = this.#loadContext(members?.url, fence);
+    const isInBridge = this.#watcher.clusterOptions?.bridgeHistoryFile !== undefined;
+    this.#chain = isInBridge ? undefined : new LoadChain(context);
+    const load = this.#chain ?? new LoadInBridge(context, this.cluster.bridge!);
+    this.#load = load;
+    await (killedRun === undefined ? this.#beginLoad(load) : this.#resumeLoad(this.#chain!, killedRun));
+    this.#loadWatch = this.#watchLoad(load);
     const schedule = this.#startFaults();
     const over = new AbortController();
-    if (loaded.scenario.load.endsEarly) this.#endEarly(chain, schedule, over.signal).catch(() => undefined);
+    if (loaded.scenario.load.endsEarly) this.#endEarly(load, schedule, over.signal).catch(() => undefined);
     this.#clock.start();
     const warnWhenBusy = watchProcessors();
     try {
-      await chain.finish();
+      await load.finish();
       const message = warnWhenBusy();
       if (message !== undefined) emit({ type: 'warning', message });
     } catch (error) {
@@ -198,7 +207,7 @@ export class Experiment {
       throw error;
     } finally {
       over.abort();
-      chain.close();
+      load.close();
       await this.#loadWatch.finish();
     }
   }
@@ -270,7 +279,7 @@ export class Experiment {
       stop: [
         () => this.#clock.stop(),
         () => this.#load?.stop(graceMs),
-        () => this.#load?.meter?.stop(),
+        () => this.#chain?.meter?.stop(),
         () => (graceMs === 0 && cluster?.discard ? cluster.discard() : cluster?.stop(graceMs)),
       ],
     };
@@ -299,15 +308,15 @@ export class Experiment {
     };
   }
 
-  /** Starts the first k6 process. */
-  async #beginLoad(chain: LoadChain): Promise<void> {
+  /** Resolves when the first operations begin. */
+  async #beginLoad(load: Load): Promise<void> {
     const { options, journal } = this.#context;
     const { home, scenario } = options.loaded;
     const { script, durationMs } = scenario.load;
     await this.assertReadyForLoad();
-    const statuses = namedStatuses(scriptFile(home, scenario.load));
-    await chain.calibrate();
-    await chain.begin(durationMs);
+    const statuses = this.#chain && namedStatuses(scriptFile(home, scenario.load));
+    await load.calibrate();
+    await load.begin(durationMs);
     this.#loadStartedAt = Date.now();
     this.enter('loading', durationMs);
     journal.update({ load: { script, from: this.#loadStartedAt, namedStatuses: statuses, ...loadFiles(0) } });
@@ -328,10 +337,10 @@ export class Experiment {
     return this.cluster.nodes.map((node) => node.bridgeUrl ?? withCredentials(manifest, node.url));
   }
 
-  #newChain(membersUrl: string | undefined, fence: Fence | undefined): LoadChain {
+  #loadContext(membersUrl: string | undefined, fence: Fence | undefined): LoadContext {
     const { cluster } = this;
     let clockSteps = 0;
-    return new LoadChain({
+    return {
       ...this.#context,
       targets: this.#targets,
       membersUrl,
@@ -348,11 +357,12 @@ export class Experiment {
         if (this.#clock.seen.length > clockSteps) this.#keepState();
         clockSteps = this.#clock.seen.length;
       },
-    });
+    };
   }
 
   #keepState(): void {
-    const { segments } = this.#load!;
+    if (this.#chain === undefined) return;
+    const { segments } = this.#chain;
     this.#watcher.keep?.({
       plan: this.cluster.plan,
       segment: segments.at(-1)!,
@@ -402,23 +412,23 @@ export class Experiment {
   }
 
   /** Ends the load once it has shown enough. If this fails, the load runs for its `duration`. */
-  async #endEarly(chain: LoadChain, schedule: Schedule, over: AbortSignal): Promise<void> {
+  async #endEarly(load: Load, schedule: Schedule, over: AbortSignal): Promise<void> {
     const { journal } = this.#context;
     await this.#faults.waitForEnd(schedule, over);
     if (over.aborted || Date.now() >= schedule.loadEndsAt) return;
     journal.update({ load: { ...journal.record.load!, endedEarlyAt: Date.now() } });
     // A busy k6 may miss a request.
-    for (; ; await delay(END_AGAIN_MS, undefined, { signal: over })) await chain.k6?.end();
+    for (; ; await delay(END_AGAIN_MS, undefined, { signal: over })) await load.end();
   }
 
-  #watchLoad(chain: LoadChain): LoadWatch {
+  #watchLoad(load: Load): LoadWatch {
     const { options } = this.#context;
     const api = this.#watcher.prometheusApi?.();
     return new LoadWatch(this.#context, {
       api,
       members: this.cluster.all,
       hasWorkSettled: api && workWatch(this.#context.journal, api),
-      endLoad: () => void chain.k6?.end(),
+      endLoad: () => void load.end(),
       changed: (outcome) => this.#faultChanged(outcome),
       served: (outcome, at) =>
         options.emit({ type: 'fault', step: 'service-recovered', outcome, at, loadStartedAt: this.#loadStartedAt }),

@@ -13,8 +13,6 @@ type Step = () => unknown;
 export interface Procedure<Result> extends Watcher {
   /** Runs once all members are ready. */
   steps(experiment: Experiment): Promise<Result>;
-  /** Replaces some of the options that the scenario and the run's folder give the driver. */
-  readonly clusterOptions?: Partial<ClusterOptions>;
   /** Whether the members are killed at the end, which is quicker and may lose their data. */
   readonly discards?: boolean;
   /** If present, it gets the error of the start or the steps. The experiment then rejects only if it cannot clean up. */

@@ -2,6 +2,7 @@
  * Clients move money between a few accounts, and read all balances at once. Whatever the order of the transfers, each
  * read must show the total with which the accounts were opened.
  */
+import type { Steps } from '../../lib/steps.ts';
 import { digestOf } from '../digest.ts';
 import type { Call, Store, Workload } from '../workload.ts';
 
@@ -32,20 +33,20 @@ export const bank: Workload<Bank> = {
   hasValueSize: false,
   readerKind: 'read',
   setUp: openBank,
-  operate(store, shared, { kind }) {
-    if (kind === 'read') store.perform(() => readBalances(shared));
-    else store.perform(() => randomTransfer(shared, store));
+  *operate(store, shared, { kind }) {
+    if (kind === 'read') yield* store.perform(() => readBalances(shared));
+    else yield* store.perform(() => randomTransfer(shared, store));
   },
 };
 
 /** Each attempt opens an account of its own, so one that takes effect late cannot reset a balance. */
-function openBank(store: Store): Bank {
+function* openBank(store: Store): Steps<Bank> {
   const name = `b${digestOf(store.newName())}`;
   const accounts: string[] = [];
   let attempts = 0;
   const next = () => openAccount(name, `${name}-${attempts++}`);
   for (let failures = 0; failures < FAILURES_MAX; failures++) {
-    for (const { call } of store.performMany(store.keys - accounts.length, next)) accounts.push(call.account);
+    for (const { call } of yield* store.performMany(store.keys - accounts.length, next)) accounts.push(call.account);
     if (accounts.length === store.keys) return { name, accounts };
   }
   throw new Error(

@@ -1,6 +1,7 @@
 import { expect, test } from '@jest/globals';
 import type { RecordedStep } from '../../lib/history.ts';
 import { Random } from '../../lib/random.ts';
+import { runBlocking, waitFor } from '../../lib/steps.ts';
 import type { Store } from '../workload.ts';
 import { listAppend } from './list_append.ts';
 
@@ -11,16 +12,18 @@ function attempts(kind: string, keys: number, name = 'run-1'): (readonly Recorde
   const storeOf = (client: number, operationNumber: number): Store => ({
     ...{ random, keys, client, operationNumber },
     newName: () => name,
-    performMany: () => [],
+    performMany: () => waitFor([]),
     perform(next) {
       made.push(next().unanswered!.steps!, next().unanswered!.steps!);
-      return null;
+      return waitFor(null);
     },
   });
-  const shared = listAppend.setUp(storeOf(0, 0));
+  const shared = runBlocking(listAppend.setUp(storeOf(0, 0)));
   const copies = [{ ...shared }, { ...shared }];
   for (let number = 0; number < 1000; number++)
-    listAppend.operate(storeOf(1 + (number % 2), number), copies[number % 2]!, { kind, method: 'transaction' });
+    runBlocking(
+      listAppend.operate(storeOf(1 + (number % 2), number), copies[number % 2]!, { kind, method: 'transaction' }),
+    );
   return made;
 }
 

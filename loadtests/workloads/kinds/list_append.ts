@@ -2,6 +2,7 @@
  * Transactions of a few steps, each of which appends to a list or reads it. No element is appended twice, so a read
  * tells who wrote the list and in which order. All clients share a few lists, and go on to fresh ones together.
  */
+import { waitFor } from '../../lib/steps.ts';
 import { transaction } from '../calls.ts';
 import { digestOf } from '../digest.ts';
 import type { Store, Workload } from '../workload.ts';
@@ -39,15 +40,15 @@ export const listAppend: Workload<Shared> = {
   readerKind: 'read_only',
   keys: 8,
   hasValueSize: false,
-  setUp: (store) => ({ prefix: digestOf(store.newName()), appends: 0 }),
-  operate(store, shared, { kind }) {
+  setUp: (store) => waitFor({ prefix: digestOf(store.newName()), appends: 0 }),
+  *operate(store, shared, { kind }) {
     const length = lengthOf(kind, store);
     const nextStep = (): TransactionStep => {
       const key = `${shared.prefix}-${listInUse(store)}`;
       if (store.random.float() < READ_SHARES[kind]!) return { operation: 'read', key };
       return { operation: 'append', key, value: `${store.client}-${++shared.appends}` };
     };
-    store.perform(() => transaction(Array.from({ length }, nextStep)));
+    yield* store.perform(() => transaction(Array.from({ length }, nextStep)));
   },
 };
 

@@ -1,4 +1,5 @@
 /** Clients append messages to a few logs. After the load each node's copies are read. */
+import { type Steps, waitFor } from '../../lib/steps.ts';
 import { append } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
@@ -10,13 +11,13 @@ export const log: Workload<readonly string[]> = {
   keys: 2,
   hasValueSize: true,
   setUp: newNames,
-  operate(store, names) {
+  *operate(store, names) {
     const name = names[store.random.below(names.length)]!;
-    store.perform(() => append(name, store.newName()));
+    yield* store.perform(() => append(name, store.newName()));
   },
 };
 
 /** Names that no other run has used, so each log or queue begins empty. */
-export function newNames(store: Store): string[] {
-  return Array.from({ length: store.keys }, () => store.newName());
+export function newNames(store: Store): Steps<string[]> {
+  return waitFor(Array.from({ length: store.keys }, () => store.newName()));
 }

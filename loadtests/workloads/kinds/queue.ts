@@ -12,9 +12,9 @@ export const queue: Workload<readonly string[]> = {
   keys: 2,
   hasValueSize: true,
   setUp: newNames,
-  operate(store, names, { kind }) {
+  *operate(store, names, { kind }) {
     const name = names[store.random.below(names.length)]!;
-    if (kind === 'take') store.perform(() => take(name));
-    else store.perform(() => append(name, store.newName()));
+    if (kind === 'take') yield* store.perform(() => take(name));
+    else yield* store.perform(() => append(name, store.newName()));
   },
 };

@@ -2,6 +2,7 @@
  * All clients read and write the same keys. No value is written twice, so a read or a comparison tells which write it has seen,
  * however many writes have an unknown outcome.
  */
+import type { Steps } from '../../lib/steps.ts';
 import { compareAndSet, read, remove, write } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
@@ -37,23 +38,21 @@ export const register: Workload<Registers> = {
   readerKind: 'read',
   keys: 8,
   hasValueSize: true,
-  setUp: (store, mix = []) => ({
-    keys: createKeys(store),
-    hasDeletes: mix.some(({ kind }) => kind === 'delete'),
-    seen: {},
-  }),
-  operate(store, { keys, hasDeletes, seen }, { kind, method }) {
+  *setUp(store, mix = []) {
+    return { keys: yield* createKeys(store), hasDeletes: mix.some(({ kind }) => kind === 'delete'), seen: {} };
+  },
+  *operate(store, { keys, hasDeletes, seen }, { kind, method }) {
     const key = keys[store.random.below(keys.length)]!;
     const note = (value: string | null | undefined) => {
       const last = seen[key]?.[0];
       if (typeof value === 'string' && value !== last) seen[key] = [value, last];
     };
     const operation = hasDeletes ? 'create' : 'update';
-    if (kind === 'read') note(store.perform(() => read(key, method, hasDeletes))?.answer);
+    if (kind === 'read') note((yield* store.perform(() => read(key, method, hasDeletes)))?.answer);
     else if (kind === 'write')
-      note(store.perform(() => write({ operation, key, value: store.newName() }, method))?.call.value);
-    else if (kind === 'delete') store.perform(() => remove(key));
-    else compare(store, { key, outdated: seen[key]?.[1], hasDeletes }, note);
+      note((yield* store.perform(() => write({ operation, key, value: store.newName() }, method)))?.call.value);
+    else if (kind === 'delete') yield* store.perform(() => remove(key));
+    else yield* compare(store, { key, outdated: seen[key]?.[1], hasDeletes }, note);
   },
 };
 
@@ -61,23 +60,23 @@ export const register: Workload<Registers> = {
  * Most comparisons expect what a read has just shown, and succeed unless another client is quicker. The others are
  * refused even where no client is in the way.
  */
-function compare(store: Store, { key, outdated, hasDeletes }: Compared, note: (value: string) => void): void {
+function* compare(store: Store, { key, outdated, hasDeletes }: Compared, note: (value: string) => void): Steps {
   let expected = outdated ?? store.newName();
   if (store.random.float() >= OUTDATED_SHARE) {
-    const current = store.perform(() => read(key, 'read', hasDeletes), { isPreparation: true });
+    const current = yield* store.perform(() => read(key, 'read', hasDeletes), { isPreparation: true });
     if (current === null) return;
     if (current.answer !== null) note(current.answer);
     expected = current.answer ?? expected;
   }
-  const result = store.perform(() => compareAndSet(key, expected, store.newName()));
+  const result = yield* store.perform(() => compareAndSet(key, expected, store.newName()));
   if (result?.answer) note(result.call.value);
 }
 
-function createKeys(store: Store): string[] {
+function* createKeys(store: Store): Steps<string[]> {
   const keys: string[] = [];
   const create = () => write({ operation: 'create', key: store.newName(), value: store.newName() });
   for (let failures = 0; failures < FAILURES_MAX; failures++) {
-    for (const { call } of store.performMany(store.keys - keys.length, create)) keys.push(call.key);
+    for (const { call } of yield* store.performMany(store.keys - keys.length, create)) keys.push(call.key);
     if (keys.length === store.keys) return keys;
   }
   throw new Error(

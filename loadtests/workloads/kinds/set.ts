@@ -2,6 +2,7 @@
  * Every write has a key of its own. Nothing replaces a write, so each one that is missing after the load is lost, unless its client
  * has deleted it. A deleted entry must stay away.
  */
+import { waitFor } from '../../lib/steps.ts';
 import { remove, write } from '../calls.ts';
 import type { Store, Workload } from '../workload.ts';
 
@@ -19,18 +20,18 @@ export const set: Workload<{ readonly hasDeletes: boolean }> = {
   needs: ['readAll'],
   kinds: { write: { method: 'write', weight: 1 }, delete: { method: 'delete', weight: 0 } },
   hasValueSize: true,
-  setUp: (_, mix = []) => ({ hasDeletes: mix.some(({ kind }) => kind === 'delete') }),
-  operate(store, { hasDeletes }, { kind, method }) {
+  setUp: (_, mix = []) => waitFor({ hasDeletes: mix.some(({ kind }) => kind === 'delete') }),
+  *operate(store, { hasDeletes }, { kind, method }) {
     if (hasDeletes && !deletableOf.has(store)) deletableOf.set(store, []);
     const deletable = deletableOf.get(store);
     if (kind === 'delete' && deletable?.length) {
       const [key] = deletable.splice(store.random.below(deletable.length), 1);
-      store.perform(() => remove(key!));
+      yield* store.perform(() => remove(key!));
       return;
     }
     // A client that has nothing to delete writes.
     const way = kind === 'delete' ? 'write' : method;
-    const written = store.perform(() => {
+    const written = yield* store.perform(() => {
       const key = store.newName();
       return write({ operation: 'create', key, value: `value-${key}` }, way);
     });

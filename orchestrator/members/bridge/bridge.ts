@@ -69,9 +69,10 @@ export class Bridge {
 
   /** Resolves when the bridge listens, or with undefined if the manifest has no `connect`. Throws BRIDGE_FAILED. */
   static async start(
-    { manifest, registry, home, dataDirectory, logDirectory, signal }: BridgePlace & { readonly signal: AbortSignal },
+    options: BridgePlace & Pick<ClusterOptions, 'signal' | 'bridgeHistoryFile'>,
     plan: ClusterPlan,
   ): Promise<Bridge | undefined> {
+    const { manifest, registry, home, dataDirectory, logDirectory, signal } = options;
     const manifestFile = fileOfConnect(manifest);
     if (manifestFile === undefined) return undefined;
     const addressFile = join(dataDirectory, ADDRESS_FILE);
@@ -81,6 +82,7 @@ export class Bridge {
       addressFile,
       reach: manifest.elsewhere ? 'anywhere' : givenNodes(manifest) ? 'other hosts' : 'cluster',
       connections: readConnectionLimit(process.env),
+      historyFile: options.bridgeHistoryFile,
     };
     for (const folder of [dataDirectory, logDirectory]) mkdirSync(folder, { recursive: true });
     rmSync(addressFile, { force: true });

@@ -13,12 +13,14 @@ import type { RunOptions } from '../../context/options.ts';
 import type { RunContext } from '../../context/run_context.ts';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
+import { fitsBridge } from '../../load/in_bridge.ts';
 import { recordLateBreakdowns } from '../../members/examination.ts';
 import { recordCalls } from '../../members/node_calls.ts';
-import type { Cluster } from '../../members/types.ts';
+import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
 import { errorRecord } from '../../model/error.ts';
 import { RUN_FILES } from '../../model/record.ts';
+import { historyFile } from '../../model/segment.ts';
 import { withTerms } from '../../model/terms.ts';
 import type { TrialResult } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
@@ -95,6 +97,7 @@ export class Trial implements Procedure<void> {
     gaveUp: nothing,
     notAsked: ({ name }) => void this.#notAsked.add(name),
   };
+  readonly clusterOptions: Partial<ClusterOptions>;
   kept: Awaited<ReturnType<typeof keepData>>;
   readonly #run: RunContext;
   readonly #keepsData: boolean;
@@ -105,6 +108,8 @@ export class Trial implements Procedure<void> {
 
   constructor(run: RunContext, keepsData = false) {
     const expected = expectedCheckers(run.options.loaded.manifest);
+    const history = join(run.journal.directory.path, historyFile(0));
+    this.clusterOptions = fitsBridge(run.options.loaded.scenario.load) ? { bridgeHistoryFile: history } : {};
     this.#run = run;
     this.#keepsData = keepsData;
     this.#notAsked = new Set(CHECKER_NAMES.filter((name) => !expected.includes(name)));

@@ -156,6 +156,10 @@ export class DrivenNode {
     return this.#role;
   }
 
+  get isOutside(): boolean {
+    return this.#isOutside;
+  }
+
   /** A node that is no member has no role and holds no shard, whatever it says. */
   setOutside(isOutside: boolean): void {
     this.#isOutside = isOutside;

@@ -28,7 +28,7 @@ const { createServer } = process.getBuiltinModule('node:http');
 /** The backlog must hold the connections of all of k6's clients at once. */
 const BACKLOG = 4096;
 
-const { manifestFile, plan, addressFile, connections, reach } = (await json(process.stdin)) as BridgeOrder;
+const { manifestFile, plan, addressFile, connections, reach, historyFile } = (await json(process.stdin)) as BridgeOrder;
 const manifest = (await importUserModule(manifestFile)).default as System;
 
 const log = new ErrorLog(console.error);
@@ -74,14 +74,17 @@ const servers = new Map(
     .map((place) => [place.id!, drive(place, `${place.group} ${place.index}`, checkedRoleConnection)]),
 );
 
+const sharding = shardingOf(manifest, userPlan(manifest, plan), nodes, (message) => {
+  mistake ??= message;
+});
 const routes = bridgeRoutes({
   nodes,
   servers,
   mistake: () => mistake && mask(mistake),
   strainWatch,
-  sharding: shardingOf(manifest, userPlan(manifest, plan), nodes, (message) => {
-    mistake ??= message;
-  }),
+  sharding,
+  ownLoad:
+    historyFile === undefined ? undefined : new (await import('./own_load.ts')).OwnLoad(nodes, sharding, historyFile),
 });
 // The bridge never closes an idle connection: a request that crossed the closing would have an unknown outcome.
 const server = createServer({ keepAliveTimeout: 0 }, routes);

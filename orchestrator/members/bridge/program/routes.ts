@@ -5,22 +5,24 @@ import { messageOf } from '../../../../basics/message_of.ts';
 import { mask } from '../../../../basics/secrets/mask.ts';
 import {
   type BridgeState,
+  LEADER,
   LEADS_HEADER,
   READER_HEADER,
   TIMEOUT_HEADER,
   VALUE_SIZE_HEADER,
 } from '../../../model/bridge.ts';
+import { NODE_HEADER, SEND_TO_HEADER, SHARD_HEADER } from '../../../model/shards.ts';
 import type { DrivenNode } from './driven_node.ts';
-import { BadCall, MethodCall, Unsupported } from './methods.ts';
-import { CallError, type Outcome } from './pool.ts';
-import { SESSION_HEADER, SessionOrder } from './session_order.ts';
-import { callInShard, type Sharding } from './shards/sharding.ts';
+import { type CallNotes, LoadCalls, statusOfCall } from './load_calls.ts';
+import { MethodCall } from './methods.ts';
+import type { OwnLoad } from './own_load.ts';
+import { SESSION_HEADER } from './session_order.ts';
+import type { Sharding } from './shards/sharding.ts';
 import type { StrainWatch } from './strain_watch.ts';
 
 const TIMEOUT_MS = 5000;
 const TIMEOUT_MS_MAX = 3_600_000;
 const VALUE_BYTES_MAX = 16 * 1024 * 1024;
-const STATUSES: Readonly<Record<Outcome, number>> = { unsent: 503, rejected: 502, late: 504 };
 const JSON_TYPE = 'application/json';
 const NODE_PATH = /^\/nodes\/(\d+)\/([a-z]+)(?:\/(.+))?$/;
 const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost):\d+$/;
@@ -33,6 +35,8 @@ export interface Served {
   readonly strainWatch: StrainWatch;
   /** Present in a system with shards. */
   readonly sharding?: Sharding | undefined;
+  /** Present in a trial that runs its workload in the bridge. */
+  readonly ownLoad?: OwnLoad | undefined;
 }
 
 /** The request is wrong, or there is nothing to answer it with. */
@@ -46,26 +50,19 @@ class Refusal extends Error {
 }
 
 export function bridgeRoutes(served: Served): RequestListener {
-  const sessions = new SessionOrder();
+  const calls = new LoadCalls(served.sharding);
   return (request, response) => {
-    route(served, sessions, request, response).catch((error: unknown) => {
+    route(served, calls, request, response).catch((error: unknown) => {
       const body = { error: mask(messageOf(error)) };
       if (response.headersSent) response.end(`${JSON.stringify(body)}\n`);
-      else answer(response, body, errorStatus(error));
+      else answer(response, body, error instanceof Refusal ? error.status : statusOfCall(error));
     });
   };
 }
 
-function errorStatus(error: unknown): number {
-  if (error instanceof CallError) return STATUSES[error.outcome];
-  if (error instanceof Refusal) return error.status;
-  if (error instanceof BadCall) return 400;
-  return error instanceof Unsupported ? 501 : 500;
-}
-
 async function route(
   served: Served,
-  sessions: SessionOrder,
+  calls: LoadCalls,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
@@ -78,21 +75,27 @@ async function route(
   const [path = '', query] = url.split('?', 2);
   if (path === '/state') return answer(response, currentState(served, query));
   if (path === '/strain') return answer(response, served.strainWatch.strain);
+  if (served.ownLoad && method === 'POST' && path === '/load') {
+    const input = await readBody(request);
+    return stream(response, (send) => served.ownLoad!.run(input, send));
+  }
+  if (served.ownLoad && method === 'POST' && path === '/load/end') {
+    served.ownLoad.end();
+    return answer(response, '');
+  }
   const [, index, resource, name] = NODE_PATH.exec(path) ?? [];
   const node = served.nodes[Number(index)] ?? served.servers?.get(Number(index));
   const timeoutMs = readTimeout(request);
   const { sharding } = served;
-  const perform = (call: MethodCall) =>
-    callInShard(sharding, node!, call, { request, response }, (chosen) =>
-      chosen.call(call, timeoutMs, headers[READER_HEADER] !== undefined),
-    );
+  const wishes = { timeoutMs, isReader: READER_HEADER in headers, toLeader: headers[SEND_TO_HEADER] === LEADER };
+  const perform = (call: MethodCall) => {
+    const notes: CallNotes = {};
+    return calls.make(node!, call, wishes, notes).finally(() => setNotes(response, notes));
+  };
   switch (node && `${method} ${resource}${name === undefined ? '' : '/NAME'}`) {
     case 'POST calls/NAME': {
       const call = new MethodCall(decoded(name!), parseJson(await readBody(request)), readValueSize(request));
-      const result = await perform(call);
-      if (call.name === 'transaction') response.setHeader(SESSION_HEADER, sessions.next(call.connection!));
-      if (node!.leads) response.setHeader(LEADS_HEADER, 'true');
-      return answer(response, JSON.stringify(result), 200, JSON_TYPE);
+      return answer(response, JSON.stringify(await perform(call)), 200, JSON_TYPE);
     }
     case 'PUT entries/NAME':
       await perform(new MethodCall('write', [decoded(name!), await readBody(request)]));
@@ -145,6 +148,13 @@ async function route(
       // The status is not 404, because a load would take that for an absent entry.
       throw new Refusal(400, `the bridge has no ${method} ${path}: see docs/reference/systems.md`);
   }
+}
+
+function setNotes(response: ServerResponse, { node, shard, session, leads }: CallNotes): void {
+  if (node !== undefined) response.setHeader(NODE_HEADER, node);
+  if (shard !== undefined) response.setHeader(SHARD_HEADER, encodeURIComponent(shard));
+  if (session !== undefined) response.setHeader(SESSION_HEADER, JSON.stringify(session));
+  if (leads) response.setHeader(LEADS_HEADER, 'true');
 }
 
 function currentState(

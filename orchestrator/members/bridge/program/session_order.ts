@@ -13,10 +13,10 @@ const SESSIONS_MAX = 2 ** 47;
 export class SessionOrder {
   readonly #latest = new WeakMap<object, readonly [session: number, turn: number]>();
 
-  /** Counts a transaction that has just been answered on a connection, and returns the header's value. */
-  next(connection: object): string {
+  /** Counts a transaction that has just been answered on a connection. */
+  next(connection: object): readonly [session: number, turn: number] {
     const [session, turns] = this.#latest.get(connection) ?? [randomInt(SESSIONS_MAX), 0];
     this.#latest.set(connection, [session, turns + 1]);
-    return `[${session},${turns + 1}]`;
+    return [session, turns + 1];
   }
 }

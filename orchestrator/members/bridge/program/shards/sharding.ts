@@ -1,11 +1,7 @@
 /** Puts together what the bridge does for a manifest with `shardOf` or `routes`. */
 
-import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Plan, System } from '../../../../../api/system.ts';
-import { LEADER, READER_HEADER } from '../../../../model/bridge.ts';
-import { NODE_HEADER, SEND_TO_HEADER, SHARD_HEADER, UNKNOWN_NODE } from '../../../../model/shards.ts';
 import type { DrivenNode } from '../driven_node.ts';
-import type { MethodCall } from '../methods.ts';
 import { Mistake } from '../mistakes.ts';
 import { ShardProbes } from './probes.ts';
 import { ShardKeys, ShardRouter } from './router.ts';
@@ -37,26 +33,4 @@ export function fitToShards<Opened>({ shardOf, routes }: ShardFields, opened: Op
   throw new Mistake(
     'the connection has `shards`, so the manifest needs `shardOf`, or `routes: true` if the driver finds the node itself: see docs/reference/clusters.md',
   );
-}
-
-/** Makes a call of the load at the node that should get it, and tells the client which one that was. */
-export async function callInShard<T>(
-  sharding: Sharding | undefined,
-  asked: DrivenNode,
-  call: MethodCall,
-  { request, response }: { readonly request: IncomingMessage; readonly response: ServerResponse },
-  perform: (node: DrivenNode) => Promise<T>,
-): Promise<T> {
-  if (sharding === undefined) return perform(asked);
-  const { router } = sharding;
-  const { headers } = request;
-  response.setHeader(NODE_HEADER, UNKNOWN_NODE);
-  const shards = [...new Set(router.shardsOf(call.keys))];
-  if (shards.length === 1) response.setHeader(SHARD_HEADER, encodeURIComponent(shards[0]!));
-  const { node, index } = await router.route(asked, call, shards, {
-    toLeader: headers[SEND_TO_HEADER] === LEADER,
-    isReader: headers[READER_HEADER] !== undefined,
-  });
-  response.setHeader(NODE_HEADER, index);
-  return router.watch(node, () => perform(node));
 }
