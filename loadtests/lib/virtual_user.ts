@@ -40,16 +40,17 @@ export function k6Runtime(input: LoadInput): Runtime<LoadMetrics> {
   // k6 makes a new object of many getters whenever `exec.instance` or `exec.scenario` is read, which takes tens of microseconds.
   let instance: typeof exec.instance | undefined;
   let startSeconds: number | undefined;
+  const k6 = () => (instance ??= exec.instance);
   return {
     log: (line) => console.log(line),
     sleep,
     newMetrics: (listener) =>
       new LoadMetrics(plannedOperations(input), listener, input.isUnwatched ? Infinity : touchEveryMs),
     isMember: input.membersUrl === undefined ? undefined : membersAt(input.membersUrl),
-    monotonic: () => (instance ??= exec.instance).currentTestRunDuration,
+    monotonic: () => k6().currentTestRunDuration,
     startSeconds: () => (startSeconds ??= exec.scenario.startTime / 1000),
     iteration: () => exec.scenario.iterationInTest,
-    completed: () => (instance ??= exec.instance).iterationsCompleted,
+    completed: () => k6().iterationsCompleted,
   };
 }
 
