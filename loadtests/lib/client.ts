@@ -98,11 +98,11 @@ export class Client<Metrics extends ClientMetrics = ClientMetrics> {
   }
 
   /** Runs one iteration when it is due. The executor of an open model sees to that itself. */
-  *iteration(run: () => Steps | undefined): Steps {
+  *stepsOfIteration(run: () => Steps | undefined): Steps {
     const runtime = this.#runtime;
-    if (this.#pace !== null) yield* this.#pace.wait(runtime.iteration(), runtime.startSeconds());
+    if (this.#pace !== null) yield* this.#pace.untilDue(runtime.iteration(), runtime.startSeconds());
     if (this.#cap === undefined) this.#cap = this.#newCap();
-    const isDue = this.#cap === null || (yield* this.#cap.wait(runtime.startSeconds()));
+    const isDue = this.#cap === null || (yield* this.#cap.untilDue(runtime.startSeconds()));
     this.metrics.iterationBegun();
     const steps = isDue ? run() : undefined;
     if (steps !== undefined) yield* steps;

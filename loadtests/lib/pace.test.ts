@@ -12,7 +12,7 @@ function begins(closed: ClosedLoad, durationSeconds: number, seconds: number): n
   };
   const pace = new Pace({ closed, durationSeconds, now: () => time, sleep, completed: () => completed });
   return Array.from({ length: closed.count }, (_, iteration) => {
-    runBlocking(pace.wait(iteration, 100));
+    runBlocking(pace.untilDue(iteration, 100));
     const begin = time - 100;
     time += seconds;
     completed += 1;
@@ -52,7 +52,7 @@ describe('Pace', () => {
       sleep,
       completed,
     });
-    runBlocking(pace.wait(3, 0));
+    runBlocking(pace.untilDue(3, 0));
     expect(time).toBeCloseTo(1.7, 1);
   });
 

@@ -33,7 +33,7 @@ export class Pace {
    * @param iteration its number, from 0, among those of all clients
    * @param start when the load began, on the clock of `now`
    */
-  *wait(iteration: number, start: number): Steps {
+  *untilDue(iteration: number, start: number): Steps {
     const { closed, durationSeconds, now, sleep, completed } = this.#options;
     const { size, pauseSeconds } = closed.burst ?? { size: 1, pauseSeconds: 0 };
     const first = iteration - (iteration % size);

@@ -14,7 +14,7 @@ function startsWith(options: Partial<RateCapOptions>, seconds: number[]): (numbe
   };
   const cap = new RateCap({ clients: 4, ratePerSecond: 8, durationSeconds: 3, now: () => time, sleep, ...options });
   return seconds.map((length) => {
-    const start = runBlocking(cap.wait(100)) ? time - 100 : 'over';
+    const start = runBlocking(cap.untilDue(100)) ? time - 100 : 'over';
     sleep(length);
     return start;
   });

@@ -36,7 +36,7 @@ export class RateCap {
    * Returns true when the next operation may begin, or false when the load is over before that.
    * @param start when the load began, on the clock of `now`
    */
-  *wait(start: number): Steps<boolean> {
+  *untilDue(start: number): Steps<boolean> {
     const { ratePerSecond, idle, durationSeconds, now, sleep } = this.#options;
     const elapsed = now() - start;
     const due = ratePerSecond === 0 ? afterIdle(idle, elapsed) : this.#takeTurn(elapsed);

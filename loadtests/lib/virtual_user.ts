@@ -30,7 +30,7 @@ export class VirtualUser extends Client<LoadMetrics> {
 
   /** Runs one iteration when it is due. */
   iterate(run: () => void): void {
-    runBlocking(this.iteration(() => void run()));
+    runBlocking(this.stepsOfIteration(() => void run()));
   }
 }
 

@@ -54,7 +54,8 @@ export class WorkloadLoad {
   /** Makes the client with that number, from 1. The result runs one of its iterations. */
   client(number: number, { leaders, choices, shared }: Start, host: Host): () => Steps {
     const store = new WorkloadUser(this.input, number, leaders, host);
-    return () => store.iteration(() => this.#workload.operate(store, shared, choose(choices, store.random.float())));
+    return () =>
+      store.stepsOfIteration(() => this.#workload.operate(store, shared, choose(choices, store.random.float())));
   }
 
   /** The whole life of one node's reader. It lasts even without reads, because a counted load counts finished iterations. */

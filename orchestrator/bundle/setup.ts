@@ -59,7 +59,7 @@ export function readSetup(runDirectory: string): Setup | undefined {
   return [setup?.commands, setup?.packages, setup?.exposed ?? []].every(Array.isArray) ? setup : undefined;
 }
 
-type RunInputs = Pick<RunRecord, 'manifestFile' | 'files' | 'scenario' | 'scenarioPath'>;
+type RunInputs = Pick<RunRecord, 'manifestFile' | 'scenario' | 'scenarioPath'> & Partial<Pick<RunRecord, 'files'>>;
 
 export class SetupRecorder {
   readonly #record: RunInputs;
@@ -87,6 +87,12 @@ export class SetupRecorder {
     if (files?.prometheus !== undefined) needed.add(resolve(home, files.prometheus));
     if (files?.runbooks !== undefined) needed.addFolder(resolve(home, files.runbooks));
     this.#learnSecrets([]);
+  }
+
+  /** The needed files, whether or not they can be kept, without those that are secrets. */
+  get paths(): string[] {
+    const { files, leftOut, ofMachine, secretFiles } = this.#needed;
+    return [...files.keys(), ...leftOut.keys(), ...ofMachine].filter((file) => !secretFiles.has(file));
   }
 
   /** Stores the setup where only the run's owner can read it. */

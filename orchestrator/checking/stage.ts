@@ -216,12 +216,12 @@ class CheckersStage {
       exemption,
       hasNothingSucceeded: () => hasNothingSucceeded(this.#paths(summaryFiles)),
       byState: () => (this.#byState ??= watchStates(hooks, nodes, this.#terms, signal)),
-      async byEntries() {
+      async byEntries(stillMsMax) {
         if (recorded === undefined) return undefined;
         // The checker of durability has the same problem, and reports that a result is missing.
         if ('problem' in recorded) return { ...recorded, isNotAsked: true };
         if (recorded.finalProblem !== undefined) return { ...recorded.finalProblem, isNotAsked: true };
-        return recorded.watch?.settle(exemption === undefined);
+        return recorded.watch?.settle(exemption === undefined, stillMsMax);
       },
     });
   }

@@ -19,13 +19,16 @@ import { type RunDirectory, writeRecord } from './directory.ts';
 
 export class Journal {
   readonly directory: RunDirectory;
+  readonly #isOfTrial: boolean;
   #record: RunRecord;
 
-  constructor(directory: RunDirectory, record: RunRecord) {
+  /** @param isOfTrial a trial is neither watched nor resumed, so its record is written only when a phase begins */
+  constructor(directory: RunDirectory, record: RunRecord, isOfTrial = false) {
+    this.#isOfTrial = isOfTrial;
     this.directory = directory;
     this.#record = record;
     knownSecrets().keepReadable([directory.path, record.scenarioPath]);
-    this.update({});
+    this.#write();
   }
 
   get record(): RunRecord {
@@ -34,6 +37,10 @@ export class Journal {
 
   update(change: Partial<RunRecord>): void {
     this.#record = { ...this.#record, ...change };
+    if (!this.#isOfTrial || 'phases' in change) this.#write();
+  }
+
+  #write(): void {
     writeRecord(this.directory.path, this.#record);
     keepSecretDigests(this.directory.path);
   }

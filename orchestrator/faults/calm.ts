@@ -13,7 +13,7 @@ import type { FaultPlan, LoadPlan } from '../model/scenario.ts';
 import type { Schedule } from './schedule.ts';
 import type { LastWrite } from './writes.ts';
 
-const POLL_MS = 20;
+const POLL_MS = 50;
 /** A rapid fault waits no longer than this for a minority that is slow to return. */
 const STRAGGLER_MS = 1500;
 /** How long a calm cluster may take to acknowledge a write. */

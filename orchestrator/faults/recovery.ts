@@ -11,6 +11,8 @@ import type { FaultRecord } from '../model/record.ts';
 import { Holds, type Look, type Struck } from './holds.ts';
 
 export const POLL_MS = 50;
+/** Where the time of a recovery is not judged, failed probes only cost CPU time. */
+const UNTIMED_POLL_MS = 250;
 const PROBE_TIMEOUT_MS = 1000;
 
 /** One wait for a recovery. */
@@ -24,6 +26,7 @@ export interface Wait {
 export class RecoveryWatch {
   readonly #clock: Clock;
   readonly #remaining: () => readonly ClusterNode[];
+  readonly #pollMs: number;
   /** The number of probes that have begun. */
   #probes = 0;
   #lastProbe: Promise<boolean> | undefined;
@@ -34,7 +37,8 @@ export class RecoveryWatch {
   #lastGood: { readonly poll: number; readonly change: Partial<FaultRecord> } | undefined;
 
   /** @param remaining the nodes that no permanent fault has lost */
-  constructor(clock: Clock, remaining: () => readonly ClusterNode[]) {
+  constructor(clock: Clock, remaining: () => readonly ClusterNode[], isTimed = true) {
+    this.#pollMs = isTimed ? POLL_MS : UNTIMED_POLL_MS;
     this.#clock = clock;
     this.#remaining = remaining;
   }
@@ -54,7 +58,7 @@ export class RecoveryWatch {
         note({ serviceRecoveredAt: clock.now() });
         return true;
       }
-      await clock.until(clock.now() + POLL_MS, signal).catch(() => undefined);
+      await clock.until(clock.now() + this.#pollMs, signal).catch(() => undefined);
     }
     return false;
   }
@@ -77,7 +81,7 @@ export class RecoveryWatch {
       const rivalLeaders = look.rivals;
       if (rivalLeaders !== undefined && !hasRivals) note({ rivalLeaders, rivalShard: look.shard });
       hasRivals ||= rivalLeaders !== undefined;
-      if (good() === undefined) await this.#clock.until(this.#clock.now() + POLL_MS, signal);
+      if (good() === undefined) await this.#clock.until(this.#clock.now() + this.#pollMs, signal);
     }
     note(good()?.change ?? { healthAfter: await this.health() });
   }

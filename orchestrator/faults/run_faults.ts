@@ -80,6 +80,7 @@ export class RunFaults {
     }
     this.#scheduler = new FaultScheduler({
       watch: this.#watch,
+      isTrial: this.#options.isObserving,
       plans: scenario.faults,
       load: scenario.load,
       lastWrite: scenario.examinesMembers && scenario.load.history ? this.#options.lastWrite : undefined,

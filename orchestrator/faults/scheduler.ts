@@ -34,6 +34,8 @@ import { Striking, type StrikingOptions } from './striking.ts';
 
 export interface SchedulerOptions extends InjectionsOptions, StrikingOptions, CalmOptions {
   readonly hasShards?: boolean;
+  /** A trial does not time its recoveries. */
+  readonly isTrial?: boolean | undefined;
   /** How long an upgraded node may take to be ready. Without it, only the end of the run limits that. */
   readonly readyTimeoutMs?: number;
 }
@@ -55,7 +57,7 @@ export class FaultScheduler {
   constructor(options: SchedulerOptions) {
     this.#options = options;
     this.#injections = new Injections(options);
-    this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining());
+    this.#recovery = new RecoveryWatch(options.clock, () => this.#remaining(), !options.isTrial);
     this.#striking = new Striking(options, this.#injections, this.#recovery);
     this.#calm = new CalmTurns(options, {
       isHealing: () => this.#striking.isHealing,

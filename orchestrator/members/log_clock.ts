@@ -11,16 +11,18 @@ const MS_PER_LOG = 2;
 
 export class LogClock {
   readonly #directory: string;
+  readonly #everyMs: number;
   readonly #lengths = new Map<string, number>();
   #lookedAt = 0;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(logDirectory: string) {
+  constructor(logDirectory: string, everyMs = EVERY_MS) {
+    this.#everyMs = everyMs;
     this.#directory = logDirectory;
   }
 
   start(): void {
-    this.#timer = setTimeout(() => this.start(), Math.max(EVERY_MS, this.#lengths.size * MS_PER_LOG)).unref();
+    this.#timer = setTimeout(() => this.start(), Math.max(this.#everyMs, this.#lengths.size * MS_PER_LOG)).unref();
     this.mark();
   }
 

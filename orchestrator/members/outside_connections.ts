@@ -6,6 +6,7 @@ import { allowAdvice, covers, type Place, placesOf, placeText, plainHost } from 
 import { GamedayError } from '../model/error.ts';
 import { isLoopbackName } from '../model/routes.ts';
 import { machineHosts } from '../programs/k6/machine_addresses.ts';
+import { isInOwn } from '../programs/namespaces/own.ts';
 import { readSockets } from '../programs/process/connections.ts';
 import { listeningPorts } from '../programs/process/listening.ts';
 import { readProcessTable } from '../programs/process/process_table.ts';
@@ -13,7 +14,8 @@ import type { ClusterNode } from './types.ts';
 
 /** @throws OUTSIDE_CONNECTION */
 export async function assertNoOutsideConnection(all: readonly ClusterNode[], allow?: readonly string[]): Promise<void> {
-  if (!all.some(({ member }) => member.processes)) return;
+  // No route leads out of a network of Gameday's own.
+  if (isInOwn('network') || !all.some(({ member }) => member.processes)) return;
   const table = readProcessTable();
   const owners = new Map(
     all.flatMap(({ member }) => (member.processes?.ids(table) ?? []).map((pid) => [pid, member.name])),

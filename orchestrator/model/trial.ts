@@ -7,6 +7,9 @@ import type { FaultKind } from './fault_kinds.ts';
 /** The anomaly of replicas that differ at the same applied index. */
 export const DIVERGED = 'diverged';
 
+/** The flags of Node for the processes of a trial. Little of their code runs often enough to repay V8's middle compiler. */
+export const TRIAL_FLAGS = ['--no-maglev'];
+
 /** What one checker found wrong. */
 export interface Objection {
   /** The checker's name, such as `durability`, or `crash` for a member that broke down. */
@@ -60,6 +63,15 @@ export interface RoleChange {
   readonly role: string;
 }
 
+/** The lines of one pattern that a member has logged in a window. Windows begin with the load, each injection and each heal. */
+export interface LoggedPattern {
+  /** A regular expression that matches the lines, whatever numbers and ids they have. */
+  readonly pattern: string;
+  readonly node: number;
+  /** The start of the window, from the start of the load. It is negative for the lines of the first start. */
+  readonly fromMs: number;
+}
+
 export interface TrialResult {
   readonly objections: readonly Objection[];
   /** The checkers that had a result. */
@@ -92,6 +104,10 @@ export interface TrialResult {
   readonly hasLeader?: boolean;
   /** With the option `recordsCalls`: each node's calls on its data, in windows that begin with the load, each injection and each heal. */
   readonly nodeCalls?: readonly NodeCallCount[];
+  /** In the order of their first lines within each window. */
+  readonly logged?: readonly LoggedPattern[];
+  /** With the option `hashesCode`: a hash of the programs that the members ran. */
+  readonly code?: string;
   readonly seconds: number;
   /** The folder with its history and logs. The caller removes it. */
   readonly directory: string;

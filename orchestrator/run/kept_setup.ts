@@ -34,11 +34,14 @@ export function recordSetup({ options, journal, registry }: RunContext): RunSetu
   };
 }
 
-/** Learns the secrets in the user's files for trials and gates, which keep no setup. It reads them once for each script. */
+/**
+ * Learns the secrets in the user's files for trials and gates, which keep no setup. It reads them once for each script, and then
+ * returns the recorder that can follow the members' commands.
+ */
 export function learnProjectFiles(
   { scenario, file, manifest, home }: LoadedScenario,
   manifestFile: string | undefined,
-): void {
-  if (knownSecrets().isNew(`project ${manifestFile} ${scenario.load.script}`))
-    new SetupRecorder({ scenario, scenarioPath: file, files: manifest.files, manifestFile }, home);
+): SetupRecorder | undefined {
+  if (!knownSecrets().isNew(`project ${manifestFile} ${scenario.load.script}`)) return undefined;
+  return new SetupRecorder({ scenario, scenarioPath: file, files: manifest.files, manifestFile }, home);
 }

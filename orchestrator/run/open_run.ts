@@ -15,9 +15,10 @@ export function openRun(
   given: RunOptions & EarlyEndOptions,
   directory: RunDirectory,
   record: RunRecord,
+  isTrial = false,
 ): RunContext & Disposable {
   const unlock = lockDirectory(directory.path);
-  const journal = new Journal(directory, record);
+  const journal = new Journal(directory, record, isTrial);
   given.emit({ type: 'created', record, directory: directory.path });
   const earlyEnd = new EarlyEnd(given, journal);
   const emit = (event: RunEvent) => {

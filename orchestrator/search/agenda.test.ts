@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { describe, expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
@@ -14,7 +15,7 @@ const narrowed = (...faults: FaultKind[]) => ({ faults, nodes: 3, workloads: ['s
 const run = (behaviour: Behaviour = () => false, options: FakeOptions = {}) =>
   fakeSearch(parent, behaviour, { restrictions: narrowed('kill', 'pause'), searchMs: 400_000, ...options });
 const listed = (designs: readonly Design[]) =>
-  designs.filter(({ endsEarly, faults }) => endsEarly && faults.length < 6);
+  designs.filter(({ endsEarly, faults }) => endsEarly && faults.length < 6 && !faults.some(({ when }) => when));
 const keyOf = ({ faults, load }: Design) => JSON.stringify([faults.map(({ lastsMs, ...fault }) => fault), load]);
 const atCalls = (designs: readonly Design[]) =>
   designs.filter(({ faults }) => faults.some(({ name }) => name === 'at-the-call'));
@@ -162,6 +163,80 @@ describe('a call', () => {
       ],
     });
   });
+});
+
+describe('what a trial shows', () => {
+  const options = { restrictions: narrowed('kill', 'power_failure', 'partition'), searchMs: 900_000 };
+  const logs = (pattern: string, fromMs: number) => ({ pattern, node: 2, fromMs });
+  const strikesAt = (designs: readonly Design[], when: object) =>
+    designs.filter(({ faults }) => faults.some((fault) => isDeepStrictEqual(fault.when, when)));
+
+  test('a line that only a fault brings about is followed by a crash of its node, and a routine line is not', async () => {
+    const installs: Behaviour = ({ faults: [fault] }) => ({
+      logged: [
+        logs('saved a snapshot', 0),
+        ...(fault?.kind === 'partition' && fault.target === 'follower'
+          ? ['saved a snapshot', 'installed a snapshot'].map((line) => logs(line, fault.atMs + fault.lastsMs))
+          : []),
+      ],
+    });
+    const { designs } = await run(installs, options);
+    expect(strikesAt(designs, { log: 'installed a snapshot' })[0]!.faults).toMatchObject([
+      { kind: 'partition', target: 'follower' },
+      { kind: 'power_failure', target: 'same', follows: 'partition-1', lastsMs: 200 },
+    ]);
+    expect(strikesAt(designs, { log: 'saved a snapshot' })).toEqual([]);
+  });
+
+  test('a new leader is killed after its first writes, until the old one is back', async () => {
+    const { designs } = await run(undefined, options);
+    const [cut, kill] = strikesAt(designs, { role: 'leader' }).find(
+      ({ faults }) => faults[0]!.kind === 'partition',
+    )!.faults;
+    expect(kill).toMatchObject({ kind: 'kill', target: 'same', waitMs: 700, lastsMs: cut!.lastsMs });
+  });
+
+  test('pairs go on from a fault that showed something new, and not from one that repeated another', async () => {
+    const startsWithCut = ({ faults: [first] }: Design) => first?.kind === 'partition' && first.target === 'follower';
+    const pairsWith = async (line: (design: Design) => string) => {
+      const { designs } = await run((design) => ({ roleChanges: [], logged: [logs(line(design), 0)] }), options);
+      return listed(designs).filter((design) => design.faults.length === 2 && startsWithCut(design)).length;
+    };
+    const afterNew = await pairsWith((design) => (startsWithCut(design) ? 'new' : 'the same'));
+    expect(await pairsWith(() => 'the same')).toBeLessThan(afterNew / 2);
+  });
+});
+
+test('crashes and cuts come on a slow network, if it can be slowed', async () => {
+  const isSlowed = ({ faults }: Design) =>
+    faults.length === 8 && faults[0]!.settings.delay && faults[0]!.target === 'all';
+  const [slow, strike] = (await run(undefined, { restrictions: narrowed('kill', 'latency') })).designs.find(
+    isSlowed,
+  )!.faults;
+  expect(strike).toMatchObject({ kind: 'kill', follows: slow!.name });
+  expect(strike!.waitMs! + strike!.lastsMs).toBeLessThan(slow!.lastsMs);
+  expect((await run()).designs.filter(isSlowed)).toEqual([]);
+});
+
+test('after a change of the code, the single faults run again, and the pairs go on with those that never ran', async () => {
+  const withCode =
+    (code: string): Behaviour =>
+    (_, __, number) =>
+      number === 1 && { code };
+  const first = await run(withCode('old'));
+  const earlier = lastCoverage(first.base, 'fake');
+  const before = new Set(listed(first.designs).map(keyOf));
+  const repeatedBy = async (code: string) => {
+    const { designs, result } = await run(withCode(code), { earlier });
+    const repeated = listed(designs).filter((design) => before.has(keyOf(design)));
+    const ran = listed(designs).filter(({ faults }) => faults.length === 2).length;
+    return {
+      lengths: new Set(repeated.map(({ faults }) => faults.length)),
+      isOwn: result.experiments.stages.pairs.covered === ran,
+    };
+  };
+  expect(await repeatedBy('old')).toEqual({ lengths: new Set(), isOwn: false });
+  expect(await repeatedBy('new')).toEqual({ lengths: new Set([1]), isOwn: true });
 });
 
 test('a search that continues repeats nothing, and adds up', async () => {

@@ -1,9 +1,11 @@
 /** Decides which trial comes next, and keeps track of which experiments are covered. */
+import { counted } from '../../basics/counted.ts';
 import { Prng } from '../../basics/prng.ts';
 import { mask } from '../../basics/secrets/mask.ts';
 import { LEADER } from '../model/bridge.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { TrialResult } from '../model/trial.ts';
+import { Behaviours } from './behaviours.ts';
 import type { SearchContext } from './context.ts';
 import { isJudged, whyNotCovered } from './coverage.ts';
 import { type Design, setupText } from './design.ts';
@@ -18,6 +20,7 @@ import {
   replayDesign,
   replaysOf,
 } from './list/crash_points.ts';
+import { type EventReplay, eventDesign, eventReplaysOf } from './list/events.ts';
 import {
   designOf,
   type Experiment,
@@ -29,11 +32,13 @@ import {
   stepsText,
 } from './list/experiment.ts';
 import { listExperiments } from './list/experiments.ts';
-import { boardOf } from './list/moves.ts';
-import { drawOverlaps, drawRace, drawRandom, hasRacyLoad, type Race } from './list/races.ts';
-import { setupsOf } from './list/setups.ts';
+import { type Board, boardOf } from './list/moves.ts';
+import { drawOverlaps, drawRace, drawRandom, drawSlowed, hasRacyLoad, type Race } from './list/races.ts';
+import { type Setup, setupsOf } from './list/setups.ts';
 import { Reactions } from './reactions.ts';
 import type { SavedCoverage } from './saved_coverage.ts';
+
+type AnyExperiment = Experiment | Replay | EventReplay;
 
 export interface Task {
   readonly design: Design;
@@ -42,7 +47,7 @@ export interface Task {
   readonly text: string;
   readonly isFirst?: true;
   /** Absent for the first trial, and for a race. */
-  readonly experiment?: Experiment | Replay;
+  readonly experiment?: AnyExperiment;
 }
 
 export interface Tally {
@@ -56,13 +61,17 @@ const SHARES: Readonly<Record<Stage, { readonly rank: number; readonly first: nu
   singles: { rank: 0, first: 16, later: 3 },
   variations: { rank: 1, first: 5, later: 3 },
   replays: { rank: 1, first: 13, later: 6 },
+  events: { rank: 1, first: 8, later: 4 },
   pairs: { rank: 0.5, first: 16, later: 5 },
   triples: { rank: 0, first: 16, later: 2 },
 };
 /** Races between transactions need no fault, and many tries. */
 const RACE_SHARES = { usual: 2, racy: 6 };
 /** The list reaches its overlapping pairs late, and gives them fixed times. */
-const OVERLAP_SHARE = 3;
+const OVERLAP_SHARE = 2;
+const SLOWED_SHARE = 2;
+/** After a change of the code, what was covered comes last in its stage, except for the single faults. */
+const OUTDATED_RANK = 100;
 /** A stage begins when the plainest experiments of this one have. */
 const BEGINS_AFTER: Partial<Record<Stage, Stage>> = { pairs: 'singles', triples: 'pairs' };
 /** An experiment whose fault did not strike gets a second try. */
@@ -80,24 +89,31 @@ export class Agenda {
   readonly #misses: Map<string, { readonly tries: number; readonly reason: string }>;
   readonly #points: Map<string, CrashPoint>;
   readonly #turns = new Map<string, number>();
-  readonly reactions: Reactions;
+  /** The places of the experiments that were covered only with earlier code. The one that ran longest ago is first. */
+  #outdated: ReadonlyMap<string, number>;
+  reactions: Reactions;
+  #behaviours: Behaviours;
+  #code: string | undefined;
   #listed: { readonly key: string; readonly byId: ReadonlyMap<string, Experiment> } | undefined;
   #stages: ReadonlyMap<Stage, readonly Experiment[]> | undefined;
   /** The replays of other shards. */
   #ofOthers: readonly Experiment[] = [];
   #outage: string | undefined;
   #races: number;
-  #overlaps = 0;
+  readonly #drawings = { overlaps: 0, slowed: 0 };
   #picks = 0;
   #turn = 0;
 
   constructor(context: SearchContext) {
-    const { covered = [], givenUp = {}, points = [], races = 0 } = context.earlier ?? {};
+    const { covered = [], givenUp = {}, points = [], races = 0, behaviours, code, outdated } = context.earlier ?? {};
     this.#context = context;
     this.#covered = new Set(covered);
     this.#misses = new Map(Object.entries(givenUp).map(([id, reason]) => [id, { tries: TRIES_MAX, reason }]));
     this.#points = new Map(points.map((point) => [keyOf(point), point]));
     this.#races = races;
+    this.#behaviours = new Behaviours(behaviours);
+    this.#code = code;
+    this.#outdated = placesOf(outdated ?? []);
     this.reactions = new Reactions(context.earlier);
   }
 
@@ -121,9 +137,9 @@ export class Agenda {
     if (probe !== undefined && !this.#running.has(PROBE))
       return { ...this.#taskOf(probe), text: `time the election: ${this.#textOf(probe)}` };
     const avoided = this.#picks++ % 2 === 0 ? avoid : [];
-    const isReady = (experiment: Experiment | Replay) =>
+    const isReady = (experiment: AnyExperiment) =>
       this.#isOpen(experiment) &&
-      (probe === undefined || !needsHold(experiment)) &&
+      (probe === undefined || (!needsHold(experiment) && !('event' in experiment))) &&
       !faultsOf(experiment).some(({ kind }) => avoided.includes(kind));
     const heads = STAGES.flatMap((stage) => (this.#hasBegun(stage) && this.#first(stage, isReady)) || []);
     // Another shard may not see the calls that this one has seen, so its replays are not left out altogether.
@@ -131,20 +147,26 @@ export class Agenda {
     const share = RACE_SHARES[hasRacyLoad(this.#context.capabilities.space()) ? 'racy' : 'usual'];
     const turns = heads.map((head) => {
       const { rank, first, later } = SHARES[head.stage];
-      return { head, name: head.stage as string, share: head.rank <= rank ? first : later };
+      return {
+        head,
+        name: head.stage as string,
+        share: Math.max(head.rank, this.#rankOf(head)) <= rank ? first : later,
+      };
     });
     const drawn = [
       { head: undefined, name: 'races', share },
       { head: undefined, name: 'overlaps', share: OVERLAP_SHARE },
+      { head: undefined, name: 'slowed', share: SLOWED_SHARE },
     ];
     const { head, name } = this.#takeTurn([...turns, ...(probe === undefined ? drawn : [])]) ?? {};
     if (head !== undefined) return this.#taskOf(head);
-    if (name === 'overlaps') return this.#overlap(avoid) ?? this.next(avoid);
+    if (name === 'overlaps' || name === 'slowed') return this.#drawn(name, avoid) ?? this.next(avoid);
     return name === undefined ? undefined : this.#race();
   }
 
   /** Notes what the trial of a task has shown. */
   ended({ design, isFirst, ...task }: Task, result: TrialResult): void {
+    if (result.code !== undefined && isJudged(result)) this.#noteCode(result.code);
     // The list is known only after the first trial, and begins with it.
     const experiment = isFirst && isJudged(result) ? this.#stage('plain')[0] : task.experiment;
     if (experiment === undefined) return;
@@ -158,13 +180,26 @@ export class Agenda {
     if (result.objections.length > 0) this.#failed.set(id, reason === undefined);
     else if (reason === undefined) this.#covered.add(id);
     else this.#missed(experiment, reason, result);
-    if (reason !== undefined || 'point' in experiment) return;
+    if (reason !== undefined || 'point' in experiment || 'event' in experiment) return;
     const board = boardOf(this.#context.capabilities.space(), setup, false);
-    for (const point of pointsIn(experiment, design, result, board)) {
-      if (!isBetter(point, this.#points.get(keyOf(point)))) continue;
-      this.#points.set(keyOf(point), point);
+    for (const point of pointsIn(experiment, design, result, board))
+      if (isBetter(point, this.#points.get(keyOf(point)))) this.#points.set(keyOf(point), point);
+    this.#behaviours.add(experiment, design, result);
+    this.#stages = undefined;
+  }
+
+  /** What was covered, or learnt, with other code says nothing about this. */
+  #noteCode(code: string): void {
+    if (this.#code !== undefined && this.#code !== code) {
+      const covered = counted(this.#covered.size, 'experiment');
+      this.#context.progress.note?.(`the system's code has changed, so ${covered} will run again`);
+      this.#outdated = placesOf([...this.#stillOutdated, ...this.#covered]);
+      for (const learnt of [this.#covered, this.#misses, this.#points]) learnt.clear();
+      this.reactions = new Reactions();
+      this.#behaviours = new Behaviours();
       this.#stages = undefined;
     }
+    this.#code = code;
   }
 
   /** Takes back a task whose trial was ended early, or which cannot run for the given reason. */
@@ -223,7 +258,14 @@ export class Agenda {
       races: this.#races,
       electionMs,
       needsAllNodes,
+      behaviours: this.#behaviours.toSave(),
+      code: this.#code,
+      outdated: this.#stillOutdated,
     };
+  }
+
+  get #stillOutdated(): string[] {
+    return [...this.#outdated.keys()].filter((id) => !this.#covered.has(id));
   }
 
   #missed(experiment: Experiment, reason: string, result: TrialResult): void {
@@ -253,7 +295,10 @@ export class Agenda {
     const before = BEGINS_AFTER[stage];
     if (before === undefined) return true;
     const isDue = (experiment: Experiment) =>
-      experiment.rank === 0 && this.#isOpen(experiment) && !this.#misses.has(experiment.id);
+      experiment.rank === 0 &&
+      this.#rankOf(experiment) <= 0 &&
+      this.#isOpen(experiment) &&
+      !this.#misses.has(experiment.id);
     return this.#hasBegun(before) && !this.#stage(before).some(isDue);
   }
 
@@ -305,21 +350,39 @@ export class Agenda {
   #stage(stage: Stage): readonly Experiment[] {
     const list = this.#list();
     if (this.#stages === undefined) {
-      const all = [...list.values(), ...this.#replays(list)].sort((a, b) => a.rank - b.rank);
+      const all = [...list.values(), ...this.#replays(list)]
+        .map((experiment) => ({ experiment, rank: this.#rankOf(experiment) }))
+        .sort((a, b) => a.rank - b.rank)
+        .map(({ experiment }) => experiment);
       const sorted = all.filter((each) => each.stage === 'plain' || losesOnlyFollower(each) || this.#isOwn(each));
-      this.#ofOthers = all.filter((experiment) => experiment.stage === 'replays' && !this.#isOwn(experiment));
+      this.#ofOthers = all.filter(
+        (each) => (each.stage === 'replays' || each.stage === 'events') && !this.#isOwn(each),
+      );
       this.#stages = Map.groupBy(sorted, (experiment) => experiment.stage);
     }
     return this.#stages.get(stage) ?? [];
   }
 
-  #replays(list: ReadonlyMap<string, Experiment>): Replay[] {
+  #rankOf(experiment: Experiment): number {
+    const { id, stage, rank } = experiment;
+    const place = stage === 'plain' || stage === 'singles' ? undefined : this.#outdated.get(id);
+    return place === undefined ? rank + this.#behaviours.rankOf(experiment) : OUTDATED_RANK + place;
+  }
+
+  #replays(list: ReadonlyMap<string, Experiment>): (Replay | EventReplay)[] {
     const space = this.#context.capabilities.space();
-    return inOrder([...this.#points.values()]).flatMap(({ point, rank }) => {
+    const boards = new Map<Setup, Board>();
+    const boardFor = ({ setup }: Experiment) => boards.getOrInsertComputed(setup, () => boardOf(space, setup, false));
+    const atCalls = inOrder([...this.#points.values()]).flatMap(({ point, rank }) => {
       const source = list.get(point.source);
-      const replays = source === undefined ? [] : replaysOf(point, source, boardOf(space, source.setup, false));
+      const replays = source === undefined ? [] : replaysOf(point, source, boardFor(source));
       return replays.map((replay) => ({ ...replay, rank: replay.rank + rank }));
     });
+    const atEvents = this.#behaviours.events().flatMap((event) => {
+      const source = list.get(event.source);
+      return source === undefined ? [] : eventReplaysOf(event, source, boardFor(source));
+    });
+    return [...atCalls, ...atEvents];
   }
 
   /** A hash splits the list, so that shards agree even if their machines allow different faults. */
@@ -328,10 +391,10 @@ export class Agenda {
     return Number.parseInt(id, 16) % count === index - 1;
   }
 
-  #taskOf(experiment: Experiment | Replay): Task {
+  #taskOf(experiment: AnyExperiment): Task {
     const tries = this.#misses.get(experiment.id)?.tries ?? 0;
     const holdMs = experiment.id === PROBE ? this.reactions.probeMs! : this.reactions.holdMs;
-    const design = 'point' in experiment ? replayDesign(experiment, holdMs, tries > 0) : designOf(experiment, holdMs);
+    const design = designFor(experiment, holdMs, tries);
     this.#running.add(experiment.id);
     return { ...this.#task(design, `${experiment.id} ${tries}`), experiment, text: this.#textOf(experiment) };
   }
@@ -348,12 +411,14 @@ export class Agenda {
     return this.#taskOfRace(race, `race ${number}`);
   }
 
-  /** Returns undefined for a system in which no faults can overlap. */
-  #overlap(avoid: readonly FaultKind[]): Task | undefined {
+  /** Returns undefined for a system in which no faults can overlap, or whose network cannot be slowed. */
+  #drawn(name: 'overlaps' | 'slowed', avoid: readonly FaultKind[]): Task | undefined {
     const { seed, shard, capabilities } = this.#context;
-    const label = `overlaps ${shard?.index} ${this.#races} ${this.#overlaps++}`;
+    const number = this.#drawings[name]++;
+    const label = `${name} ${shard?.index} ${this.#races} ${number}`;
     const random = new Prng(seed).fork(`design of ${label}`);
-    const race = drawOverlaps(capabilities.space(), this.reactions.electionMs ?? 0, avoid, random);
+    const draw = name === 'overlaps' ? drawOverlaps : drawSlowed;
+    const race = draw(capabilities.space(), { number, electionMs: this.reactions.electionMs ?? 0, avoid, random });
     return race && this.#taskOfRace(race, label);
   }
 
@@ -367,7 +432,7 @@ export class Agenda {
     return { design: { ...design, mayExit }, seed: new Prng(seed).fork(label).nextUint32() };
   }
 
-  #textOf(experiment: Experiment | Replay): string {
+  #textOf(experiment: AnyExperiment): string {
     return this.#describe(stepsText(faultsOf(experiment)), experiment.setup);
   }
 
@@ -379,6 +444,15 @@ export class Agenda {
   }
 }
 
+function placesOf(ids: readonly string[]): Map<string, number> {
+  return new Map(ids.map((id, place) => [id, place]));
+}
+
+function designFor(experiment: AnyExperiment, holdMs: number, tries: number): Design {
+  if ('event' in experiment) return eventDesign(experiment, holdMs);
+  return 'point' in experiment ? replayDesign(experiment, holdMs, tries > 0) : designOf(experiment, holdMs);
+}
+
 function losesNode({ steps }: Experiment): boolean {
   return steps.some(({ stays }) => stays);
 }
@@ -388,6 +462,7 @@ function losesOnlyFollower({ stage, steps: [step] }: Experiment): boolean {
   return stage === 'singles' && step!.stays === true && step!.kind === 'kill' && step!.target === 'follower';
 }
 
-function faultsOf(experiment: Experiment | Replay): readonly Step[] {
+function faultsOf(experiment: AnyExperiment): readonly Step[] {
+  if ('strike' in experiment) return [...experiment.steps, experiment.strike];
   return 'strikes' in experiment ? [...experiment.steps, ...experiment.strikes] : experiment.steps;
 }

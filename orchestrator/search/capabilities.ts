@@ -67,6 +67,7 @@ export class Capabilities {
    */
   readonly #methods = new Map<string, ConnectionMethods>();
   #hasLeader: boolean;
+  #hasFilters = false;
   #whyNoCrashPoints: string | undefined;
   /** For each number of nodes: true once a trial was judged, or else the reason why the first one was not. */
   readonly #sizes = new Map<number, true | string>();
@@ -95,6 +96,11 @@ export class Capabilities {
     const named = unavailable.find(({ kind }) => this.#restrictions.faults?.includes(kind));
     if (named !== undefined) throw new GamedayError('FAULT_UNAVAILABLE', `--faults ${named.kind}: ${named.reason}`);
     this.#unavailable = unavailable;
+  }
+
+  /** Makes `latency` a usual fault without proxies, too. Call it if Gameday can build its Go programs, and the nodes are processes. */
+  allowFilters(): void {
+    this.#hasFilters = true;
   }
 
   /** @param reason why faults cannot wait for system calls here */
@@ -244,7 +250,7 @@ export class Capabilities {
     // Without namespaces, losing packets takes a rule on the loopback that the whole machine uses.
     const sharesLoopback = this.#manifest.start !== undefined && !canBeIsolated(this.#manifest);
     // Without proxies, latency takes Go, and between containers further permissions of Docker.
-    const needsFilters = !hasLinks(this.#manifest);
+    const needsFilters = !hasLinks(this.#manifest) && !this.#hasFilters;
     const isUsual = (kind: FaultKind) =>
       FAULTS[kind].search === 'always' &&
       !(kind === 'packet_loss' && sharesLoopback) &&

@@ -51,6 +51,9 @@ export interface TrialWishes {
   /** Whether the nodes' data stay in the trial's folder if it has an objection. */
   readonly keepsData?: boolean | undefined;
   readonly recordsCalls?: boolean | undefined;
+  readonly hashesCode?: boolean | undefined;
+  /** Called once the cluster has recovered, or has been given up, and the checkers run. */
+  readonly onChecking?: (() => void) | undefined;
   /** Ends this trial alone. It then rejects. */
   readonly signal?: AbortSignal;
 }

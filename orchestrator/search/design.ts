@@ -36,6 +36,8 @@ export interface Load {
   readonly via?: readonly string[];
 }
 
+export type When = { readonly log: string } | { readonly role: string };
+
 export interface Fault {
   /** It is unique in its design, and stays the same while the design is shrunk. */
   readonly name: string;
@@ -54,7 +56,9 @@ export interface Fault {
   readonly follows?: string | undefined;
   /** Set if it waits until the cluster has recovered, and has been calm for this long. */
   readonly calmMs?: number | undefined;
-  /** The pause after the injection of the fault that it follows. */
+  /** The event for which it waits, once the fault that it follows is injected. */
+  readonly when?: When | undefined;
+  /** The pause after its event, or else after the injection of the fault that it follows. */
   readonly waitMs?: number | undefined;
   /** How long it waits for its target and its call. */
   readonly withinMs?: number | undefined;
@@ -131,11 +135,12 @@ function loadSource({ load, durationMs, endsEarly }: Design): object {
 }
 
 function faultSource(fault: Fault): object {
-  const { name, kind, target, settings, lastsMs, stays, atMs, follows, calmMs, waitMs = 0, withinMs } = fault;
+  const { name, kind, target, settings, lastsMs, stays, atMs, follows, calmMs, when, waitMs = 0, withinMs } = fault;
   return {
     name,
     ...(follows ? { after: follows } : { at: timeText(atMs) }),
     calm: calmMs && timeText(calmMs),
+    when,
     wait: waitMs > 0 ? timeText(waitMs) : undefined,
     [kind]: target,
     ...settings,

@@ -29,6 +29,11 @@ interface Ended extends FailedTrial {
   readonly hadCompany: boolean;
 }
 
+interface Suspect extends Ended {
+  /** How often it has run alone, without showing its objection again. */
+  readonly repeats?: number;
+}
+
 /** The search gives up if this many trials without a fault cannot be judged. */
 const PLAIN_TRIALS_MAX = 3;
 const REFUSALS_IN_A_ROW_MAX = 50;
@@ -37,6 +42,8 @@ const FOLDERS_KEPT = 3;
 const REPEATS_ALONE = 2;
 /** If this many clusters in a row do not start beside others, half as many run at a time. */
 const FAILED_STARTS_MAX = 2;
+/** A replica that has not caught up after so long on a quiet machine is not waiting for the CPU. */
+const STILL_MS = 10_000;
 const SAVE_EVERY_MS = 10_000;
 
 export class Exploration {
@@ -58,8 +65,10 @@ export class Exploration {
   readonly #running = new Set<Promise<void>>();
   /** Ends the trials that are under way. */
   #ending = new AbortController();
+  /** Ends a trial that is repeated alone, too. */
+  readonly #over = new AbortController();
   /** The trials whose objections have to be repeated alone. */
-  readonly #suspects: Ended[] = [];
+  readonly #suspects: Suspect[] = [];
   /** The numbers of nodes and the parameters with which a cluster has started. */
   readonly #started = new Set<string>();
   /** Those with which a cluster did not start beside others, and which get one try alone. */
@@ -98,7 +107,7 @@ export class Exploration {
       if (refusal !== undefined) throw this.#cannotRun(refusal);
     }
     for (;;) {
-      if (this.#ending.signal.aborted) await this.#interlude();
+      while (this.#ending.signal.aborted) await this.#interlude();
       const hasRoom = goesOn() && running.size < this.#jobsMax && runner.hasRoom(running.size);
       const task = hasRoom ? agenda.next(this.#findings.toAvoid) : undefined;
       if (task !== undefined) this.#begin(task);
@@ -117,36 +126,60 @@ export class Exploration {
   }
 
   #begin(task: Task): void {
-    const { signal } = this.#ending;
-    const trial = this.#try(task)
-      .then((refusal) => {
-        this.#refusals = refusal === undefined ? 0 : this.#refusals + 1;
-        if (this.#refusals >= REFUSALS_IN_A_ROW_MAX) throw this.#cannotRun(refusal!);
-      })
-      .catch((error: unknown) => {
-        if (error !== signal.reason) this.#errors.push(error);
-        this.#ending.abort();
-      })
-      .finally(() => this.#running.delete(trial));
-    this.#running.add(trial);
+    const trial = this.#try(task).then((refusal) => {
+      this.#refusals = refusal === undefined ? 0 : this.#refusals + 1;
+      if (this.#refusals >= REFUSALS_IN_A_ROW_MAX) throw this.#cannotRun(refusal!);
+    });
+    this.#follow(trial);
     this.jobs = Math.max(this.jobs, this.#running.size);
   }
 
-  /** Waits until the trials have ended, and then deals with what ended them. */
+  /** Counts a trial as running until it ends. The others are ended if it fails, or leaves something to do alone. */
+  #follow(trial: Promise<void>, signal = this.#ending.signal): Promise<void> {
+    const followed = trial
+      .catch((error: unknown) => error !== signal.reason && this.#errors.push(error))
+      .then(() => {
+        this.#running.delete(followed);
+        this.#endIfNeeded();
+      });
+    this.#running.add(followed);
+    return followed;
+  }
+
+  #endIfNeeded(): void {
+    const waiting = this.#errors.length + this.#suspects.length + this.#toStartAlone.length;
+    if (this.#errors.length > 0 || this.#findings.isComplete) this.#over.abort();
+    if (waiting > 0 || (this.#findings.isComplete && this.#running.size > 0)) this.#ending.abort();
+  }
+
+  /** Waits until the trials have ended, and then runs one that has to be alone. */
   async #interlude(): Promise<void> {
     await Promise.all(this.#running);
     this.#ending = new AbortController();
-    for (const suspect of this.#suspects.splice(0)) {
-      const take = async () => (this.#isNew(suspect) ? this.#repeatAlone(suspect) : this.#take(suspect));
-      await take().catch((error: unknown) => this.#errors.push(error));
-      this.#context.folder.discard(suspect.result);
-    }
+    const isSettled = (suspect: Suspect) => this.#errors.length > 0 || !this.#isDoubtful(suspect);
+    while (this.#suspects.length > 0 && isSettled(this.#suspects[0]!)) this.#conclude(this.#suspects.shift()!);
     if (this.#errors.length > 0) throw this.#errors[0];
-    for (const task of this.#toStartAlone.splice(0)) if (!this.#findings.isComplete) await this.#try(task);
+    const suspect = this.#suspects.shift();
+    if (suspect !== undefined) await this.#whileAlone(suspect);
+    else for (const task of this.#toStartAlone.splice(0)) if (!this.#findings.isComplete) await this.#try(task);
+    this.#endIfNeeded();
   }
 
-  #isNew({ result }: Ended): boolean {
-    return !this.#findings.isComplete && result.objections.some((objection) => this.#findings.isNew(objection));
+  /** Repeats a trial. Resolves when that has ended, or when it only waits for a replica that has stopped. */
+  async #whileAlone(suspect: Suspect): Promise<void> {
+    const { runner } = this.#context;
+    let until = Number.POSITIVE_INFINITY;
+    const onChecking = () => {
+      until = Math.min(until, runner.now() + STILL_MS);
+    };
+    const trial = this.#follow(this.#repeat(suspect, onChecking), this.#over.signal);
+    while (this.#running.has(trial) && runner.now() < until) await Promise.race([trial, runner.nextLook?.() ?? trial]);
+  }
+
+  /** Whether the trial has a new objection that the other trials may have caused. */
+  #isDoubtful({ result }: Ended): boolean {
+    const fresh = result.objections.filter((objection) => this.#findings.isNew(objection));
+    return !this.#findings.isComplete && fresh.some(restsOnTimeout);
   }
 
   #cannotRun({ refused }: Refusal): GamedayError {
@@ -167,7 +200,7 @@ export class Exploration {
     };
     progress.began(label, task.text);
     const result = await runner
-      .trial(design, seed, { keepsData: true, recordsCalls, signal })
+      .trial(design, seed, { keepsData: true, recordsCalls, hashesCode: task.isFirst, signal })
       .catch((error: unknown) => {
         drop();
         throw error;
@@ -188,12 +221,11 @@ export class Exploration {
         this.elapsedMs = ended.afterMs;
         this.trialsMs += runner.now() - beganAt;
         progress.ended(outcomeText(result), result.objections.length > 0 || !isJudged(result), label);
-        if (hadCompany && this.#isNew(ended)) this.#suspects.push(ended);
+        if (hadCompany && this.#isDoubtful(ended)) this.#suspects.push(ended);
         else this.#take(ended);
       }
     } finally {
       if (!this.#suspects.includes(ended)) folder.discard(result);
-      if (this.#suspects.length + this.#toStartAlone.length > 0) this.#ending.abort();
     }
     return undefined;
   }
@@ -225,34 +257,46 @@ export class Exploration {
    * Other trials can make a sound cluster slow. So an objection that rests on a timeout is a finding only if it shows again
    * without them. Any other is proved by its history or its log.
    */
-  async #repeatAlone(suspect: Ended): Promise<void> {
+  async #repeat(suspect: Suspect, onChecking: () => void): Promise<void> {
     const { runner, folder, progress } = this.#context;
-    const { design, result, seed, task } = suspect;
-    const repeats = { objected: 0, trials: 0 };
-    const fresh = result.objections.filter((objection) => this.#findings.isNew(objection));
-    let unseen = fresh;
-    const others: Ended[] = [];
-    try {
-      while (repeats.objected === 0 && repeats.trials < REPEATS_ALONE) {
-        progress.began('alone', task.text);
-        const own = seed + repeats.trials;
-        const again = await runner.trial(design, own, { keepsData: true });
-        if ('refused' in again) break;
-        progress.ended(outcomeText(again), again.objections.length > 0, 'alone');
-        repeats.trials += 1;
-        unseen = fresh.filter((one) => !again.objections.some((other) => isAlike(one, other)));
-        if (unseen.length < fresh.length) repeats.objected += 1;
-        if (again.objections.length === 0 || repeats.objected > 0) folder.discard(again);
-        else others.push({ ...suspect, result: again, seed: own, trial: ++this.#lastNumber });
-      }
-    } finally {
+    const { design, result, task, repeats = 0 } = suspect;
+    const seed = suspect.seed + repeats;
+    progress.began('alone', task.text);
+    const wishes = { keepsData: true, onChecking, signal: this.#over.signal };
+    const again = await runner.trial(design, seed, wishes).catch((error: unknown) => {
       progress.dropped?.('alone');
-      this.#take(this.#without(unseen.filter(restsOnTimeout), suspect), repeats);
-      // An objection of another kind has come alone, and so needs no repeat.
-      for (const other of others) this.#take(other);
-      for (const other of others) folder.discard(other.result);
-      this.elapsedMs = runner.now() - this.#startedAt;
+      this.#conclude(suspect);
+      throw error;
+    });
+    this.elapsedMs = runner.now() - this.#startedAt;
+    if ('refused' in again) {
+      progress.dropped?.('alone');
+      return this.#conclude(suspect);
     }
+    progress.ended(outcomeText(again), again.objections.length > 0, 'alone');
+    const repeated = result.objections.filter(
+      (one) => this.#findings.isNew(one) && again.objections.some((other) => isAlike(one, other)),
+    );
+    const next = { ...suspect, repeats: repeats + 1 };
+    if (repeated.length === 0 && next.repeats < REPEATS_ALONE) this.#suspects.unshift(next);
+    else this.#conclude(next, repeated);
+    // An objection of another kind has come alone, and so needs no repeat.
+    if (repeated.length === 0 && again.objections.length > 0)
+      this.#take({ ...suspect, result: again, seed, trial: ++this.#lastNumber });
+    folder.discard(again);
+  }
+
+  /** @param repeated those of its objections that have shown again */
+  #conclude(suspect: Suspect, repeated: readonly Objection[] = []): void {
+    const { result, repeats: trials = 0 } = suspect;
+    const isDoubtful = (objection: Objection) =>
+      !this.#findings.isComplete &&
+      this.#findings.isNew(objection) &&
+      restsOnTimeout(objection) &&
+      !repeated.includes(objection);
+    const doubtful = result.objections.filter(isDoubtful);
+    this.#take(this.#without(doubtful, suspect), { objected: Number(repeated.length > 0), trials });
+    this.#context.folder.discard(result);
   }
 
   /** Turns objections into a doubt. */

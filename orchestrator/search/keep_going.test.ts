@@ -98,8 +98,8 @@ describe('of trials side by side', () => {
     (_, __, number) =>
       number === 2 && { objections: [objection] };
 
-  test('the first that objects ends the others, and is repeated alone', async () => {
-    const behaviour: Behaviour = (_, __, number) => number > 1 && { objections: [LOST] };
+  test('the first that times out ends the others, and is repeated alone', async () => {
+    const behaviour: Behaviour = (_, __, number) => number > 1 && { objections: [STUCK] };
     const { result, designs, base } = await fakeSearch(parent, behaviour, options);
     expect(designs.slice(4)).toEqual([designs[1]]);
     expect(result).toMatchObject({ jobs: 3, findings: [{ trial: 2, count: 3, hasRepeated: true }] });
@@ -121,12 +121,13 @@ describe('of trials side by side', () => {
   test.each([
     ['a lost write', LOST],
     ['a difference at the same index', { ...STUCK, anomaly: 'diverged' }],
-  ])('%s is a finding even if it does not repeat', async (_, objection) => {
-    const { result } = await fakeSearch(parent, once(objection), options);
-    expect(result).toMatchObject({ exitCode: 1, finding: { hasRepeated: false, reproduces: { trials: 2 } } });
+  ])('%s is a finding without a repeat', async (_, objection) => {
+    const { result, designs } = await fakeSearch(parent, once(objection), options);
+    expect(result).toMatchObject({ exitCode: 1, finding: { trial: 2, hasRepeated: null } });
+    expect(designs).toHaveLength(4);
   });
 
-  test('nor is a node that gives up for lack of peers', async () => {
+  test('a node that gives up for lack of peers has to do so alone, too', async () => {
     const objection = { checker: 'crash', alert: '', text: 'session expired', lacksPeers: true } as const;
     const { result } = await fakeSearch(parent, once(objection), options);
     expect(result).toMatchObject({ exitCode: 3, findings: [] });

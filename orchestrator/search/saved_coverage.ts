@@ -3,6 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonOrUndefined, orUndefined } from '../../basics/or_undefined.ts';
 import { GamedayError } from '../model/error.ts';
+import type { SavedBehaviours } from './behaviours.ts';
 import type { CrashPoint } from './list/crash_points.ts';
 import type { SavedReactions } from './reactions.ts';
 
@@ -22,6 +23,12 @@ export interface SavedCoverage extends SavedReactions {
   readonly points: readonly CrashPoint[];
   /** The number of races, so that a later search goes on with others. */
   readonly races: number;
+  /** This and the following fields are absent before 0.7.0. */
+  readonly behaviours?: SavedBehaviours;
+  /** A hash of the system's code. */
+  readonly code?: string | undefined;
+  /** The ids of the experiments that were covered only with earlier code. */
+  readonly outdated?: readonly string[];
 }
 
 /**

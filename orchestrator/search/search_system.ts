@@ -71,9 +71,10 @@ export async function searchSystem(host: SearchHost, system: string, options: Se
   if (!isInNamespaces())
     for (const parameters of parametersByPrograms(manifest, capabilities.space()))
       await host.obtainPrograms(manifest, parameters);
-  const wanted = capabilities.kindsOfFaults();
   const recordsCalls = await prepareCrashPoints(host, plain, capabilities, options);
-  const { plan, unavailable } = await planTrials(host, plain, wanted);
+  // The filter that delays packets is built like the watcher of calls.
+  if (recordsCalls) capabilities.allowFilters();
+  const { plan, unavailable } = await planTrials(host, plain, capabilities.kindsOfFaults());
   capabilities.exclude(unavailable);
 
   const {

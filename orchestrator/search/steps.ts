@@ -90,7 +90,15 @@ function keeping(design: Design, isKept: (fault: Fault) => boolean): Design {
       const isNamed = typeof gone.target === 'string' && gone.target !== 'node';
       const same = isNamed ? gone.target : 'any';
       const target = fault.target === 'same' ? same : fault.target === 'other' ? 'any' : fault.target;
-      return { ...fault, target, atMs: gone.atMs, follows: gone.follows, calmMs: CALM_MS, waitMs: undefined };
+      return {
+        ...fault,
+        target,
+        atMs: gone.atMs,
+        follows: gone.follows,
+        calmMs: CALM_MS,
+        when: undefined,
+        waitMs: undefined,
+      };
     };
     faults = faults.flatMap((fault) => (fault === gone ? [] : fault.follows === name ? inItsPlace(fault) : fault));
   }

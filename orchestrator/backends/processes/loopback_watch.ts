@@ -11,7 +11,8 @@ interface Member {
   readonly ports: Readonly<Record<string, number>>;
 }
 
-const LOOK_EVERY_MS = 500;
+/** For each look the kernel walks all its sockets twice for each member. Most clusters have started before the first. */
+const LOOK_EVERY_MS = 2000;
 
 export class LoopbackWatch {
   readonly #network: Pick<NodeNetwork, 'file' | 'host'>;
@@ -49,7 +50,8 @@ export class LoopbackWatch {
       this.#warnOnce(this.#look());
       return started;
     } catch (error) {
-      if (lasting !== undefined && hasCode(error, 'CLUSTER_START')) error.message += `\n${lasting}`;
+      const cause = lasting ?? this.#seen;
+      if (cause !== undefined && hasCode(error, 'CLUSTER_START')) error.message += `\n${cause}`;
       throw error;
     } finally {
       clearInterval(timer);

@@ -11,6 +11,8 @@ import type { Settled } from './watch.ts';
 
 type Outcome = { readonly result: ConvergenceResult } | NoResult;
 
+/** Replicas that differ at the same applied index have nothing to catch up on, so their entries are watched only briefly. */
+const DIVERGED_MS = 2000;
 const NO_DIFFERENCES = { differentEntries: 0, differences: [] };
 const NO_VIEW: NoResult = {
   problem: 'only `state()` of the connection can show what each node holds',
@@ -26,8 +28,11 @@ export interface NodesInput {
   readonly exemption: string | undefined;
   /** Waits until the nodes' indices settle. Resolves with undefined if the nodes report none. */
   byState(): Promise<Settled<NodeState> | undefined>;
-  /** Waits until the nodes' entries settle. Resolves with undefined unless the final reads have read every node. */
-  byEntries(): Promise<Settled<NodeEntries> | NoResult | undefined>;
+  /**
+   * Waits until the nodes' entries settle. Resolves with undefined unless the final reads have read every node.
+   * @param stillMsMax shortens the time for which they may stay unchanged
+   */
+  byEntries(stillMsMax?: number): Promise<Settled<NodeEntries> | NoResult | undefined>;
   /** Whether every operation of the load failed. It is false if the load script does not count its operations. */
   hasNothingSucceeded(): boolean;
 }
@@ -45,7 +50,8 @@ export async function checkConvergence(input: NodesInput): Promise<Outcome> {
   const byState = await input.byState();
   const ofStates = byState && (differentHashes(byState, input) ?? judgeSettled(byState, input));
   if (ofStates !== undefined && 'result' in ofStates && !ofStates.result.converged) return ofStates;
-  const byEntries = await input.byEntries();
+  const haveDiverged = byState?.outcome === 'met' && compareStates(byState.replicas).result === 'different';
+  const byEntries = await input.byEntries(haveDiverged ? DIVERGED_MS : undefined);
   const ofEntries = byEntries && ('problem' in byEntries ? byEntries : judgeSettled(byEntries, input));
   if (ofEntries !== undefined && 'result' in ofEntries && !ofEntries.result.converged)
     return byState?.outcome === 'met' ? { result: { ...ofEntries.result, hasDiverged: true } } : ofEntries;

@@ -89,8 +89,9 @@ export class ReplicaWatch<Seen extends Replica> {
   /**
    * Polls until the watch ends.
    * @param isWaiting false ends the watch after at most one poll
+   * @param stillMsMax shortens the time for which the replicas may stay unchanged
    */
-  async settle(isWaiting = true): Promise<Settled<Seen>> {
+  async settle(isWaiting = true, stillMsMax = Number.POSITIVE_INFINITY): Promise<Settled<Seen>> {
     const { see, pollMs, terms } = this.#options;
     const stuckAfterMs = isWaiting ? terms.stuckAfterMs : 0;
     if (this.#latest === undefined) this.note(await see());
@@ -102,7 +103,7 @@ export class ReplicaWatch<Seen extends Replica> {
       const common = { replicas, seconds: Math.round(watchedMs / 1000) };
       if (!differ && silent.length === 0) return { ...common, outcome: 'met' };
       const isStill = differ && this.#stillMs > 0 && isWaiting;
-      if (isStill && this.#stillMs >= stuckAfterMs) return this.#stuck(replicas);
+      if (isStill && this.#stillMs >= Math.min(stuckAfterMs, stillMsMax)) return this.#stuck(replicas);
       if (watchedMs >= stuckAfterMs * (isStill ? OVERRUN_MAX : 1)) return { ...common, outcome: 'open', silent };
       await this.#clock.wait(pollMs);
       this.note(await see());

@@ -37,7 +37,7 @@ export async function checkShardConvergence(
         nodes,
         byState: async () =>
           holdings.size > 1 ? undefined : watchStates(hooks, nodes, { ...terms, exemption }, cluster.signal),
-        byEntries: async () => watch?.settle(exemption === undefined),
+        byEntries: async (stillMsMax) => watch?.settle(exemption === undefined, stillMsMax),
       });
       return { name, ...outcome };
     }),

@@ -10,10 +10,11 @@ import { TRIAL_FAULTS } from '../../model/fault_kinds.ts';
 import { Capabilities } from '../../search/capabilities.ts';
 import { type Design, scenarioText } from '../../search/design.ts';
 import { pointsIn, replayDesign, replaysOf } from '../../search/list/crash_points.ts';
+import { eventDesign, eventReplaysOf, eventsIn } from '../../search/list/events.ts';
 import { designOf } from '../../search/list/experiment.ts';
 import { listExperiments } from '../../search/list/experiments.ts';
 import { boardOf } from '../../search/list/moves.ts';
-import { drawRace, drawRandom } from '../../search/list/races.ts';
+import { drawRace, drawRandom, drawSlowed } from '../../search/list/races.ts';
 import { scriptLoads } from '../../search/script_loads.ts';
 import type { Space } from '../../search/space.ts';
 import { doubled, stepsFrom } from '../../search/steps.ts';
@@ -91,13 +92,33 @@ describe('the trials of a search pass the checks of scenarios', () => {
         return all.length === 0 ? [] : replayDesign(random.pick(all), 4000, false);
       });
     });
+    const events = some.slice(40, 80).flatMap((experiment) => {
+      const design = designOf(experiment, 4000);
+      const result = cleanResult(design);
+      const times = result.injections!.flatMap(({ atMs, healedAtMs }) => [atMs!, healedAtMs!]);
+      const logged = times.map((fromMs) => ({ pattern: 'caught up', node: random.integer(0, 3), fromMs }));
+      const board = boardOf(space, experiment.setup, true);
+      return eventsIn(experiment, design, { ...result, logged, ...(!board.hasLeader && { roleChanges: [] }) })
+        .flatMap((event) => eventReplaysOf(event, experiment, board))
+        .filter(() => random.float() < 0.25)
+        .map((replay) => eventDesign(replay, 4000));
+    });
+    const slowed = [0, 1, 2, 3].flatMap(
+      (number) => drawSlowed(space, { number, electionMs: 1000, avoid: [], random })?.design ?? [],
+    );
     const listed = [...list.filter(({ stage }) => stage === 'singles'), ...some].map((each) => designOf(each, 4000));
     const races = [0, 1, 21]
       .map((number) => drawRace(space, number, 1000, random).design)
       .concat(drawRandom(space, random).design);
-    const found = [...listed.slice(-8), ...replays.slice(0, 4), ...races.slice(2)];
+    const found = [
+      ...listed.slice(-8),
+      ...replays.slice(0, 4),
+      ...events.slice(0, 4),
+      ...slowed.slice(0, 1),
+      ...races.slice(2),
+    ];
     const smaller = found.flatMap((design) => stepsFrom(design, space, { firstAtMs: 9000 }).map((step) => step.design));
-    return [...listed, ...replays, ...races, ...found.map(doubled), ...smaller];
+    return [...listed, ...replays, ...events, ...slowed, ...races, ...found.map(doubled), ...smaller];
   }
 
   async function check(systems: Systems, system: string, capabilities: Capabilities): Promise<void> {

@@ -155,6 +155,7 @@ function coveredText({ experiments: { stages }, crashPoints }: SearchResult): st
     ['triple', stages.triples],
     ['crash point', { covered: crashPoints.struck, total: crashPoints.known }],
     ['crash point variant', stages.replays, 'crash point variants'],
+    ['fault on an event', stages.events, 'faults on events'],
   ] as const;
   return tallies
     .filter(([, { total }]) => total > 0)

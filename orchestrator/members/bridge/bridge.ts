@@ -19,6 +19,7 @@ import {
 } from '../../model/bridge.ts';
 import { givenNodes } from '../../model/containers.ts';
 import { GamedayError } from '../../model/error.ts';
+import { TRIAL_FLAGS } from '../../model/trial.ts';
 import { askBridge } from '../../programs/bridge_api.ts';
 import { AdoptedProcess, type NodeProcess } from '../../programs/process/adopted.ts';
 import { Child } from '../../programs/process/child.ts';
@@ -32,6 +33,8 @@ const CONNECTIONS_MAX = 10_000;
 const START_MS = 60_000;
 const START_POLL_MS = 20;
 const WATCH_MS = 250;
+/** Without `observe`, a look only shows whether the bridge still works. */
+const UNOBSERVED_MS = 1000;
 const ANSWER_MS = 1000;
 /** After a miss, a request waits this long: a bridge that is only slow would miss every short one. */
 const SLOW_ANSWER_MS = 5000;
@@ -92,7 +95,8 @@ export class Bridge {
     const PATH = [...(plan.programFolders ?? []), process.env.PATH].join(delimiter);
     const environment = { ...program.environment, PATH };
     const place = { workingDirectory: home, logFile, environment, input: JSON.stringify(order) };
-    const child = await Child.start({ name: BRIDGE, ...program, ...place }, registry);
+    const words = [...(order.historyFile === undefined ? [] : TRIAL_FLAGS), ...program.arguments];
+    const child = await Child.start({ name: BRIDGE, ...program, arguments: words, ...place }, registry);
     const deadline = performance.now() + START_MS;
     while (!existsSync(addressFile)) {
       if (child.status !== undefined || signal.aborted || performance.now() > deadline) {
@@ -187,7 +191,7 @@ export class Bridge {
   async #watch(): Promise<void> {
     while (this.#isWatched && !this.#failure.signal.aborted) {
       await this.#look();
-      await delay(WATCH_MS, undefined, { ref: false });
+      await delay(this.#statePath === '/state' ? UNOBSERVED_MS : WATCH_MS, undefined, { ref: false });
     }
   }
 

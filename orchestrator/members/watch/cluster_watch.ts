@@ -27,7 +27,7 @@ const GLANCE_MS = 100;
 /** Hundreds of members are looked at less often, to leave the processor to them. */
 const MS_PER_MEMBER = 3;
 /** The ticks between two questions for which nobody waits. Each costs the node, the bridge and this process CPU. */
-const IDLE_TICKS = { leaderless: 5, led: 20, ready: 40, unready: 2 };
+const IDLE_TICKS = { leaderless: 5, led: 40, ready: 100, unready: 2 };
 /** Bounds the memory of a long run. */
 const ENTRIES_MAX = 10_000;
 

@@ -14,7 +14,7 @@ async function breakOff(cause: string, load: object | null) {
     update: (change: object) => Object.assign(record, change),
   };
   const manifest = { nodes: { default: 1 } };
-  const options = { loaded: { scenario: { nodes: 1 }, manifest }, signal: new AbortController().signal };
+  const options = { loaded: { scenario: { nodes: 1, load: {} }, manifest }, signal: new AbortController().signal };
   const experiment = {
     cluster: { nodes: [], all: [{ index: 0, name: 'node 0' }] },
     load: () => Promise.reject(new Error('the proxy has ended')),

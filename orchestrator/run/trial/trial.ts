@@ -6,8 +6,10 @@
 import { addAbortListener } from 'node:events';
 import { join } from 'node:path';
 import { mask } from '../../../basics/secrets/mask.ts';
+import { hashOfCode } from '../../bundle/index.ts';
 import type { CheckerMetrics } from '../../checking/metrics.ts';
 import { expectedCheckers } from '../../checking/stage.ts';
+import type { RunEvent } from '../../context/events.ts';
 import { newRecord } from '../../context/journal.ts';
 import type { RunOptions } from '../../context/options.ts';
 import type { RunContext } from '../../context/run_context.ts';
@@ -15,6 +17,7 @@ import { tidyAway } from '../../files/housekeeping.ts';
 import { CHECKER_NAMES } from '../../inputs/checkers/list.ts';
 import { fitsBridge } from '../../load/in_bridge.ts';
 import { recordLateBreakdowns } from '../../members/examination.ts';
+import { LogClock } from '../../members/log_clock.ts';
 import { recordCalls } from '../../members/node_calls.ts';
 import type { Cluster, ClusterOptions } from '../../members/types.ts';
 import { type ConnectionMethods, LEADER } from '../../model/bridge.ts';
@@ -31,6 +34,7 @@ import { learnProjectFiles } from '../kept_setup.ts';
 import { type Procedure, runExperiment } from '../lifecycle.ts';
 import { openRun } from '../open_run.ts';
 import { keepData } from './kept_data.ts';
+import { loggedIn } from './logged.ts';
 import { observedIn } from './observed.ts';
 import { trialResult } from './result.ts';
 
@@ -39,11 +43,16 @@ export interface TrialOptions extends Pick<RunOptions, 'seed' | 'signal'> {
   readonly recordsCalls?: boolean | undefined;
   /** Whether the nodes' data stay in the trial's folder if it has an objection. */
   readonly keepsData?: boolean | undefined;
+  readonly onChecking?: (() => void) | undefined;
+  /** Asks for `code` in the result. */
+  readonly hashesCode?: boolean | undefined;
 }
 
 type Capabilities = Pick<TrialResult, 'methods' | 'hasLeader' | 'nodeCalls'>;
 
 const METHODS_MS = 10_000;
+/** The lines only have to be told apart by the faults that they follow. */
+const LOG_MARKS_MS = 250;
 const keptTools = new WeakMap<Engine, KeptTools>();
 const nothing = () => {};
 
@@ -60,11 +69,12 @@ export async function runTrial(engine: Engine, plan: RunPlan, given: TrialOption
   signal.throwIfAborted();
   const began = performance.now();
   const loaded = { ...plan.loaded, scenario: withTerms({ ...plan.loaded.scenario, judge: 'safety' }) };
-  const options = { ...given, ...plan, root, directories, manifestFile, loaded, emit: nothing };
-  learnProjectFiles(loaded, manifestFile);
+  const emit = ({ type }: RunEvent) => type === 'checking' && given.onChecking?.();
+  const options = { ...given, ...plan, root, directories, manifestFile, loaded, emit };
+  const unread = learnProjectFiles(loaded, manifestFile);
   const directory = directories.create(loaded.scenario.id, new Date(), false);
   engine.signals.watch(directory.path);
-  using run = openRun(options, directory, newRecord(directory, options));
+  using run = openRun(options, directory, newRecord(directory, options), true);
   if (!keptTools.has(engine)) keptTools.set(engine, new Map());
   const tools = await obtainRunTools(run, plan, [], keptTools.get(engine)).catch((error: unknown) => {
     tidyAway(directory.path);
@@ -78,6 +88,7 @@ export async function runTrial(engine: Engine, plan: RunPlan, given: TrialOption
     beforeAbort = trial.objections();
   });
   await runExperiment({ ...run, tools }, plan.source.driver!, trial);
+  unread?.followCommands(directory.path, run.registry.commands.list());
   const result = beforeAbort?.length === 0 ? undefined : await trial.result();
   run.journal.enter('done');
   if (result === undefined) {
@@ -86,7 +97,9 @@ export async function runTrial(engine: Engine, plan: RunPlan, given: TrialOption
   }
   tidyAway(...(trial.kept?.surplus ?? [join(directory.path, RUN_FILES.nodes)]));
   const objections = beforeAbort ?? result.objections;
-  return { ...result, objections, seconds: (performance.now() - began) / 1000, directory: directory.path };
+  const seconds = (performance.now() - began) / 1000;
+  const code = given.hashesCode && (await hashOfCode(run.journal.record, directory.path, run.registry.commands.list()));
+  return { ...result, ...(code && { code }), objections, seconds, directory: directory.path };
 }
 
 export class Trial implements Procedure<void> {
@@ -103,6 +116,7 @@ export class Trial implements Procedure<void> {
   readonly #keepsData: boolean;
   /** The checkers that have nothing to judge, or that need a function which the manifest lacks. */
   readonly #notAsked: Set<string>;
+  readonly #logClock: LogClock;
   #experiment: Experiment | undefined;
   #capabilities: Capabilities = {};
 
@@ -110,6 +124,7 @@ export class Trial implements Procedure<void> {
     const expected = expectedCheckers(run.options.loaded.manifest);
     const history = join(run.journal.directory.path, historyFile(0));
     this.clusterOptions = fitsBridge(run.options.loaded.scenario.load) ? { bridgeHistoryFile: history } : {};
+    this.#logClock = new LogClock(join(run.journal.directory.path, RUN_FILES.logs), LOG_MARKS_MS);
     this.#run = run;
     this.#keepsData = keepsData;
     this.#notAsked = new Set(CHECKER_NAMES.filter((name) => !expected.includes(name)));
@@ -121,7 +136,9 @@ export class Trial implements Procedure<void> {
     this.#experiment = experiment;
     this.#capabilities = await askCapabilities(cluster, options);
     const endRecord = options.recordsCalls ? await recordCalls(cluster.all) : undefined;
+    this.#logClock.start();
     await experiment.load();
+    this.#logClock.mark();
     if (journal.record.scenario.load.sendTo === 'leader')
       this.#capabilities = { ...this.#capabilities, hasLeader: true };
     await experiment.recover();
@@ -132,6 +149,10 @@ export class Trial implements Procedure<void> {
     await cluster.bridge?.verify();
   }
 
+  phase(): void {
+    this.#logClock.mark();
+  }
+
   failed(error: unknown): void {
     if (!this.#run.options.signal.aborted) this.#run.journal.update({ error: errorRecord(error) });
   }
@@ -139,7 +160,7 @@ export class Trial implements Procedure<void> {
   cleanUp() {
     // A crash counts even if the trial has broken off. It may be the very cause.
     const recordCrashes = () => this.#run.journal.record.error && recordLateBreakdowns(this.#members, this.#run);
-    return { afterHeal: [recordCrashes, () => this.#keepData()] };
+    return { afterHeal: [() => this.#logClock.stop(), recordCrashes, () => this.#keepData()] };
   }
 
   objections(): TrialResult['objections'] {
@@ -147,11 +168,13 @@ export class Trial implements Procedure<void> {
   }
 
   async result(): Promise<Omit<TrialResult, 'seconds' | 'directory'>> {
-    const { record } = this.#run.journal;
+    const { record, directory } = this.#run.journal;
+    const names = this.#members.map(({ name }) => name);
     return {
       ...trialResult(mask(record), this.#notAsked),
       ...this.#capabilities,
-      ...(await observedIn(record, this.#experiment?.observations, this.#run.journal.directory.path)),
+      ...(await observedIn(record, this.#experiment?.observations, directory.path)),
+      logged: await loggedIn(record, names, directory.path),
       ...(this.kept && { data: this.kept.data }),
     };
   }

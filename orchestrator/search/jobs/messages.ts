@@ -14,7 +14,7 @@ export type ToWorker =
       readonly type: 'trial';
       readonly design: Design;
       readonly seed: number;
-      readonly wishes: Omit<TrialWishes, 'signal'>;
+      readonly wishes: Omit<TrialWishes, 'signal' | 'onChecking'>;
     }
   /** Ends the trial under way, which then answers with `failed`. */
   | { readonly type: 'cancel' };
@@ -23,5 +23,6 @@ export type ToPool =
   | ReadingRequest
   /** The worker listens. A message that came earlier would be lost. */
   | { readonly type: 'ready' }
+  | { readonly type: 'checking' }
   | { readonly type: 'ended'; readonly result: TrialResult | Refusal }
   | { readonly type: 'failed'; readonly error: ErrorRecord };

@@ -8,7 +8,7 @@ import { availableParallelism } from 'node:os';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { GamedayError, recordedError } from '../../model/error.ts';
-import type { TrialResult } from '../../model/trial.ts';
+import { TRIAL_FLAGS, type TrialResult } from '../../model/trial.ts';
 import { answerReading } from '../../programs/k6/reading.ts';
 import { isInOwn } from '../../programs/namespaces/own.ts';
 import { JOB_VARIABLE } from '../../programs/process/ports.ts';
@@ -62,12 +62,12 @@ export class TrialPool implements TrialRunner {
   async trial(
     design: Design,
     seed: number,
-    { signal: own, ...wishes }: TrialWishes = {},
+    { signal: own, onChecking, ...wishes }: TrialWishes = {},
   ): Promise<TrialResult | Refusal> {
     const worker = this.#workers.find(({ isBusy }) => !isBusy) ?? this.#addWorker();
     const signal = AbortSignal.any([this.#host.signals.signal, ...(own ? [own] : [])]);
     const startedAt = performance.now();
-    const running = worker.run({ type: 'trial', design, seed, wishes }, signal);
+    const running = worker.run({ type: 'trial', design, seed, wishes }, signal, onChecking);
     if (this.#workers.length === 1) void this.#startEarly();
     const result = await running;
     if (!('refused' in result)) this.#room?.trialTook(performance.now() - startedAt);
@@ -103,6 +103,7 @@ export class TrialPool implements TrialRunner {
 class Worker {
   isBusy = false;
   readonly #child: ChildProcess;
+  #onChecking: (() => void) | undefined;
   readonly #ready = Promise.withResolvers<undefined>();
   /** Resolves with the error for a trial that the worker can no longer answer. */
   readonly #gone = Promise.withResolvers<GamedayError>();
@@ -111,8 +112,9 @@ class Worker {
   constructor(host: SearchHost, env: Readonly<Record<string, string>>) {
     const { progress, signals } = host;
     const namespaces = (['network', 'mount'] as const).filter(isInOwn);
+    const engine = { ...host, ownCommand: host.ownCommand?.toSpliced(1, 0, ...TRIAL_FLAGS) };
     // In a process group of its own, the worker outlives a SIGKILL to the search's group, and removes its nodes.
-    this.#child = startAgain(host, namespaces, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true, env });
+    this.#child = startAgain(engine, namespaces, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true, env });
     createInterface({ input: this.#child.stderr! }).on('line', (line) => progress.note(line));
     const lose = (how: string) =>
       this.#gone.resolve(
@@ -123,6 +125,7 @@ class Worker {
     this.#child.on('message', (message: ToPool) => {
       if (message.type === 'ready') this.#ready.resolve(undefined);
       else if (message.type === 'reading') void answerReading(message, signals.signal).then((read) => this.#send(read));
+      else if (message.type === 'checking') this.#onChecking?.();
       else this.#answer?.resolve(message);
     });
   }
@@ -133,9 +136,10 @@ class Worker {
   }
 
   /** If the signal aborts, it rejects once the trial's nodes are gone. */
-  async run(order: ToWorker, signal: AbortSignal): Promise<TrialResult | Refusal> {
+  async run(order: ToWorker, signal: AbortSignal, onChecking?: () => void): Promise<TrialResult | Refusal> {
     const cancel = () => this.#send({ type: 'cancel' });
     this.isBusy = true;
+    this.#onChecking = onChecking;
     try {
       await this.started;
       signal.throwIfAborted();

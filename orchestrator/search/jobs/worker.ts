@@ -1,5 +1,6 @@
 /** A worker of `search --jobs`: the same command, started again, which runs the trials that it is sent. */
 import { once } from 'node:events';
+import module from 'node:module';
 import { mask } from '../../../basics/secrets/mask.ts';
 import { errorRecord, GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
@@ -31,12 +32,15 @@ export async function serveTrials(host: SearchHost, system: string, place: Worke
     if (message.type === 'cancel') cancel.abort(new GamedayError('INTERRUPTED', 'the search has ended the trial'));
     if (message.type !== 'trial') return;
     cancel = new AbortController();
-    running = runner.trial(message.design, message.seed, { ...message.wishes, signal: cancel.signal }).then(
+    const wishes = { ...message.wishes, onChecking: () => void send({ type: 'checking' }), signal: cancel.signal };
+    running = runner.trial(message.design, message.seed, wishes).then(
       async (result) => (await send({ type: 'ended', result })) || 'refused' in result || folder.discard(result),
       (error: unknown) => send({ type: 'failed', error: mask(errorRecord(error)) }),
     );
   };
   process.on('message', receive);
+  // Node writes its compile cache at exit, which is too late for the other workers.
+  module.flushCompileCache();
   if ((await send({ type: 'ready' })) && process.connected)
     await once(process, 'disconnect', { signal: host.signals.signal }).catch(() => undefined);
   process.off('message', receive);

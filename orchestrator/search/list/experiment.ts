@@ -1,18 +1,22 @@
 /** An experiment is a few faults under one setup. This file names it, and gives it the times of a system. */
 import { hash } from 'node:crypto';
 import { FAULTS } from '../../model/fault_kinds.ts';
-import { type Design, type Fault, timeText, wholeSeconds } from '../design.ts';
+import { type Design, type Fault, timeText, type When, wholeSeconds } from '../design.ts';
 import type { Space } from '../space.ts';
 import type { Move } from './moves.ts';
 import { type Setup, setupsOf } from './setups.ts';
 
-/** `plain` has no fault, and `variations` are the single faults under the other setups. */
-export const STAGES = ['plain', 'singles', 'variations', 'replays', 'pairs', 'triples'] as const;
+/**
+ * `plain` has no fault, and `variations` are the single faults under the other setups. `replays` repeat an experiment with a fault at
+ * a system call, and `events` with one at a line of a log or a change of roles.
+ */
+export const STAGES = ['plain', 'singles', 'variations', 'replays', 'events', 'pairs', 'triples'] as const;
 export type Stage = (typeof STAGES)[number];
 
 export interface Step extends Omit<Move, 'rank'> {
   /** Set if it comes while the step before it lasts. Otherwise it waits until the system has recovered. */
   readonly isDuring?: true;
+  readonly when?: When;
 }
 
 export interface Experiment {
@@ -45,9 +49,9 @@ export function experimentOf(stage: Stage, setup: Setup, steps: readonly Step[],
 
 /** Returns a text such as `partition leader, then kill all`. */
 export function stepsText(steps: readonly Step[]): string {
-  const texts = steps.map(({ kind, target, settings, stays, isDuring }, place) => {
-    const values = Object.entries(settings).map(([name, value]) => `${name} ${valueText(value)}`);
-    const when = place === 0 ? '' : isDuring ? 'meanwhile ' : 'then ';
+  const texts = steps.map(({ kind, target, settings, stays, isDuring, when: event }, place) => {
+    const values = Object.entries({ ...event, ...settings }).map(([name, value]) => `${name} ${valueText(value)}`);
+    const when = place === 0 ? '' : isDuring ? 'meanwhile ' : event ? 'on an event ' : 'then ';
     const details = values.length === 0 ? '' : ` (${values.join(', ')})`;
     return `${when}${kind} ${valueText(target)}${details}${stays ? ' for good' : ''}`;
   });
@@ -60,6 +64,11 @@ function valueText(value: unknown): string {
 
 export function idOf(parts: readonly unknown[]): string {
   return hash('sha256', JSON.stringify(parts)).slice(0, 12);
+}
+
+/** Returns the id of the experiment that has all steps of this one but the last. */
+export function idBefore({ stage, setup, steps }: Experiment): string {
+  return experimentOf(stage, setup, steps.slice(0, -1), 0).id;
 }
 
 /** Returns how long a fault lasts, so that the others notice it, elect a leader and go on without the node. */

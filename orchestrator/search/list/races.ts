@@ -1,9 +1,9 @@
 /** Draws long trials with many faults of random lengths. A race needs many tries, and no call marks its moment. */
 import type { Prng } from '../../../basics/prng.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
-import { type Design, type Fault, TAIL_MS } from '../design.ts';
+import { type Design, type Fault, TAIL_MS, timeText } from '../design.ts';
 import type { Space } from '../space.ts';
-import { designOf, holdMsFor, stepsText } from './experiment.ts';
+import { designOf, holdMsFor, type Step, stepsText } from './experiment.ts';
 import { overlapsOf } from './experiments.ts';
 import { allows, boardOf, CUTS, fits, isCommon, movesOf } from './moves.ts';
 import { loadsOf, setupsOf } from './setups.ts';
@@ -14,11 +14,22 @@ export interface Race {
   readonly text: string;
 }
 
+export interface Drawing {
+  /** Counts the trials of this kind, from 0. */
+  readonly number: number;
+  readonly electionMs: number;
+  /** The kinds of fault that bring about a known finding. */
+  readonly avoid: readonly FaultKind[];
+  readonly random: Prng;
+}
+
 const DURATION_MS = 20_000;
 const TRIES = 6;
 const OVERLAPS = 4;
 /** A cut lasts an election and this long at least, so that the others have written something. */
 const AFTER_ELECTION_MS = 700;
+/** A delay is at most this share of an election, so that the cluster still works. */
+const SLOWED = { faults: 4, delaysMs: [50, 100, 150], shareMax: 1 / 6, aheadMs: 700 };
 const CRASH_MS = { least: 100, most: 1000 };
 const RANDOM = { gapMs: { least: 200, most: 2800 }, lastsMs: { least: 100, most: 3000 } };
 
@@ -57,12 +68,7 @@ export function drawRace(space: Space, number: number, electionMs: number, rando
 }
 
 /** Draws pairs of faults that overlap. The second comes during or after an election, and either may end first. */
-export function drawOverlaps(
-  space: Space,
-  electionMs: number,
-  avoid: readonly FaultKind[],
-  random: Prng,
-): Race | undefined {
+export function drawOverlaps(space: Space, { electionMs, avoid, random }: Drawing): Race | undefined {
   const light = setupsOf(space).filter(({ pace, nodes }) => pace === 'light' && nodes > 1);
   if (light.length === 0) return undefined;
   const setup = random.pick(light);
@@ -82,6 +88,46 @@ export function drawOverlaps(
     ];
   }).flat();
   return { design: { ...design, faults }, text: `${OVERLAPS} pairs of faults that overlap` };
+}
+
+/**
+ * Draws crashes and cuts on a slow network. On loopback a message is under way for microseconds, so no fault ever meets one. With a
+ * delay, replies arrive after a change of leaders, and followers lag behind what is committed.
+ */
+export function drawSlowed(space: Space, { number, electionMs, avoid, random }: Drawing): Race | undefined {
+  const light = setupsOf(space).filter(({ pace, nodes }) => pace === 'light' && nodes > 1);
+  // A wrong answer shows only on shared keys, so those get every other turn.
+  const shared = light.filter(({ load }) => load.keys !== undefined);
+  const turns = number % 2 === 0 && shared.length > 0 ? shared : light;
+  const setup = turns[Math.floor(number / 2) % turns.length];
+  const board = setup && boardOf(space, setup, false);
+  if (setup === undefined || !allows(board!, 'latency') || avoid.includes('latency')) return undefined;
+  const moves = movesOf(board!).filter(
+    ({ kind, target }) => isCommon(kind) && !avoid.includes(kind) && target !== 'all',
+  );
+  if (moves.length === 0) return undefined;
+  const delayMsMax = Math.ceil(SLOWED.shareMax * electionMs) || Number.POSITIVE_INFINITY;
+  // Most races are between two leaders.
+  const ofLeader = moves.filter(({ target }) => String(target).startsWith('leader'));
+  const steps = Array.from({ length: SLOWED.faults }, (_, place): Step[] => [
+    {
+      kind: 'latency',
+      target: 'all',
+      settings: { delay: timeText(Math.min(random.pick(SLOWED.delaysMs), delayMsMax)) },
+    },
+    { ...random.pick(place > 0 && ofLeader.length > 0 ? ofLeader : moves), isDuring: true },
+  ]).flat();
+  const holdMs = holdMsFor(electionMs);
+  const design = designOf({ setup, steps }, holdMs);
+  const faults = Array.from({ length: SLOWED.faults }, (_, pair) => {
+    const [slow, strike] = design.faults.slice(2 * pair);
+    const lastsMs = between({ least: electionMs + AFTER_ELECTION_MS, most: 0.75 * holdMs }, random);
+    return [
+      { ...slow!, lastsMs: lastsMs + 2 * SLOWED.aheadMs },
+      { ...strike!, waitMs: SLOWED.aheadMs, lastsMs },
+    ];
+  }).flat();
+  return { design: { ...design, faults }, text: `${SLOWED.faults} faults on a slow network` };
 }
 
 /** Runs one workload as fast as the system allows. Racy ones go first. */

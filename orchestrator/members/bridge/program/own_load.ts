@@ -30,6 +30,8 @@ import type { Sharding } from './shards/sharding.ts';
 /** A client that never has to wait would otherwise keep the bridge from answering. */
 const BUSY_MS_MAX = 10;
 const ASK_ROLES_MS = 1000;
+/** A fault that waits for a write sees it this much later at most. */
+const WRITE_MS = 100;
 
 export class OwnLoad {
   readonly #nodes: readonly DrivenNode[];
@@ -38,6 +40,7 @@ export class OwnLoad {
   readonly #history: number;
   readonly #counts = { iterations_begun: 0, iterations_ended: 0, operations_succeeded: 0, history_lines: 0 };
   readonly #ended = Promise.withResolvers<void>();
+  #unwritten = '';
   #isOver = false;
   #hasRun = false;
   #startMs = 0;
@@ -58,7 +61,8 @@ export class OwnLoad {
     const load = new WorkloadLoad({ GAMEDAY_LOAD: input });
     // The clients take the roles from the last poll, and a node is polled only while somebody asks.
     const askRoles = () => load.input.sendTo === 'any' || Promise.all(this.#nodes.map((node) => node.role()));
-    using _ = setInterval(askRoles, ASK_ROLES_MS);
+    using _asking = setInterval(askRoles, ASK_ROLES_MS);
+    using _writing = setInterval(() => this.#write(), WRITE_MS);
     try {
       await askRoles();
       const start = (await this.#drive(load.setUp(this.#host(load))))!;
@@ -74,7 +78,15 @@ export class OwnLoad {
     } finally {
       this.end();
     }
+    this.#write();
     tell({ counts: this.#counts });
+  }
+
+  /** If a write fails, the checkers notice that the history has fewer lines than were counted. */
+  #write(): void {
+    const lines = this.#unwritten;
+    this.#unwritten = '';
+    if (lines !== '') appendFileSync(this.#history, lines);
   }
 
   /** Ends the load at once. As in k6, the operations under way are dropped, and the history has announced their writes. */
@@ -86,15 +98,16 @@ export class OwnLoad {
   /** Begins each operation when it is due, with a client that is free. */
   async #atRate(load: WorkloadLoad, start: Start): Promise<void> {
     const { ratePerSecond, durationSeconds } = load.input;
-    const { maxVUs } = openModel(load.input);
+    const { preAllocatedVUs, maxVUs } = openModel(load.input);
     const free: (() => Promise<void>)[] = [];
     const running = new Set<Promise<unknown>>();
     const began = performance.now();
     for (let due = 0, made = 0; due < ratePerSecond * durationSeconds && !this.#isOver; due += 1) {
       const waitMs = began + (1000 * due) / ratePerSecond - performance.now();
       if (waitMs > 0) await delay(waitMs);
-      // The clients take turns, so that each sees what the others have done.
-      const client = free.shift() ?? (made < maxVUs ? this.#client(load, start, ++made) : undefined);
+      // As in k6, several clients take turns even if one would do. An operation for which none is left is dropped.
+      const isNew = made < (free.length === 0 ? maxVUs : preAllocatedVUs);
+      const client = isNew ? this.#client(load, start, ++made) : free.shift();
       if (client === undefined) continue;
       const iteration = client().then(() => {
         running.delete(iteration);
@@ -155,7 +168,9 @@ export class OwnLoad {
       },
     };
     const runtime: Host['runtime'] = {
-      log: (line) => appendFileSync(this.#history, `${line}\n`),
+      log: (line) => {
+        this.#unwritten += `${line}\n`;
+      },
       sleep: (seconds) => delay(1000 * seconds),
       newMetrics: (listener) => this.#metrics(listener),
       isMember: input.membersUrl === undefined ? undefined : (node) => !nodes[node]!.isOutside,
@@ -179,7 +194,7 @@ export class OwnLoad {
     };
     try {
       // The driver gets a copy, as it does by HTTP, and so cannot change what the history records.
-      const call = new MethodCall(sent.method, structuredClone(sent.arguments), valueBytes);
+      const call = new MethodCall(sent.method, JSON.parse(JSON.stringify(sent.arguments)), valueBytes);
       return reply(200, await this.#calls.make(node, call, wishes, notes));
     } catch (error) {
       return reply(statusOfCall(error), null, errorOfCall(mask(messageOf(error))));
