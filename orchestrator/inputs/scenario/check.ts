@@ -263,8 +263,9 @@ function* recoveryProblems({ source, scenario, at }: CheckInput): Iterable<Probl
   }
   const needs = (what: string) => at.problem(['judge'], `\`judge: recovery\` needs ${what}`);
   const [fault] = faults;
-  if (scenario.simulator || load.segmentMs || load.ofPeak || load.closed)
-    yield needs('a single k6 process with a duration: leave out `simulator`, `segment`, `of_peak` and `count`');
+  if (scenario.simulator) yield needs('real nodes, which the simulator does not have: use another --backend');
+  if (load.segmentMs || load.ofPeak || load.closed)
+    yield needs('a single k6 process with a duration: leave out `segment`, `of_peak` and `count`');
   if (fault === undefined || faults.length > 1 || fault.repeat || fault.isPermanent)
     yield needs('exactly one fault, which is injected once and healed');
   else if (objectives.recovery?.unit !== 'seconds') yield needs('the objective `recovery`, such as 30s');

@@ -28,3 +28,9 @@ test.each([
 ])('refuses: %s', async (message, text) => {
   expect(await mistakes(text)).toContain(message);
 });
+
+test('on the simulator, it blames the backend, and no field that the file lacks', async () => {
+  const found = await mistakes(SCENARIO, { simulator: {} });
+  expect(found).toContain('use another --backend');
+  expect(found).not.toContain('leave out');
+});

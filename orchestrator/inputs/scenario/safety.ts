@@ -27,10 +27,15 @@ export function* safetyProblems({ source, scenario, manifest, at }: CheckInput):
   const path = ['load', 'ends_early'];
   if (endsEarly && (scenario.judge !== 'safety' || scenario.faults.length === 0))
     yield at.problemOfName(path, '`ends_early` ends the load after its faults: it needs `judge: safety` and a fault');
-  else if (endsEarly && (segmentMs || closed || scenario.simulator))
+  else if (endsEarly && scenario.simulator)
     yield at.problemOfName(
       path,
-      '`ends_early` needs a single k6 process with a duration: leave out `simulator`, `segment` and `count`',
+      '`ends_early` needs real nodes, which the simulator does not have: use another --backend',
+    );
+  else if (endsEarly && (segmentMs || closed))
+    yield at.problemOfName(
+      path,
+      '`ends_early` needs a single k6 process with a duration: leave out `segment` and `count`',
     );
   if (scenario.judge !== 'safety') return;
   if (manifest.checkers === undefined)
