@@ -45,9 +45,10 @@ export async function checkCommand(called: Context, named: readonly string[], gi
   const scripts: Script[] = [];
   const scenarioProblems: Problem[] = [];
   const version1Files = new Set<string>();
+  const shared = { timeScale: 1, set: flags.set, capacity: 'if stated', inspections: new Map() } as const;
   for (const { file } of entries) {
     for (const ci of [false, true]) {
-      const options = choice.scenarioOptions({ ci, timeScale: 1, set: flags.set, capacity: 'if stated' });
+      const options = choice.scenarioOptions({ ci, ...shared });
       const problems = await loader.load(file, options).then(
         async (loaded) => {
           scripts.push({ system: loaded.manifest.name, file: scriptFile(loaded.home, loaded.scenario.load) });

@@ -17,7 +17,7 @@ import {
   type RuleSet,
   readRuleSources,
 } from './rule_set.ts';
-import { findTraits } from './stretch/traits.ts';
+import { obstacleOf } from './stretch/traits.ts';
 
 /** Runs scrape and evaluate once a second (`prometheus/prometheus.yml`). */
 export const EVALUATION_INTERVAL_MS = 1000;
@@ -52,7 +52,12 @@ export function alertShapes(rules: RuleSet): AlertShape[] {
       declaredSpeeds: named.flatMap(({ annotations }) => annotations.depends_on_speed ?? []),
       isNeverExcused: named.some((rule) => isNeverExcused({ ...rule, ...analysisOf(rule, rules) })),
     };
-    const stretchObstacle = () => named.flatMap((rule) => findTraits(rule, rules).obstacle ?? [])[0];
+    // Each scenario asks, and the answer takes a walk through the expressions.
+    let obstacles: string[] | undefined;
+    const stretchObstacle = () => {
+      obstacles ??= named.flatMap((rule) => obstacleOf(rule, rules) ?? []);
+      return obstacles[0];
+    };
     const valueAbove = (metric: string) =>
       named
         .flatMap(({ expression }) => comparisonOf(expression) ?? [])

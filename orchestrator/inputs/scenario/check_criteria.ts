@@ -229,16 +229,14 @@ function whyNoneIsJudged(some: readonly AlertShape[], input: CheckInput): string
   const { scenario, manifest } = input;
   // Without a duration, the load lasts as long as the system takes.
   if (scenario.load.durationMs === 0) return undefined;
-  const { criteria } = withOthers(scenario, input.alerts.keys());
+  const criteria = Map.groupBy(withOthers(scenario, input.alerts.keys()).criteria, ({ alert }) => alert);
   const quickestFirst = some.toSorted((a, b) => a.forMs + a.rangeMs - b.forMs - b.rangeMs);
   const obstacles = quickestFirst.flatMap((alert) =>
-    criteria
-      .filter((criterion) => criterion.alert === alert.name)
-      .map((criterion) => {
-        const never = alert.unjudged ?? neverJudged(alert.metrics, manifest, alert.isOwn);
-        const lack = lackOfTime(alert, criterion, input);
-        return never === undefined ? lack && `${alert.name} ${lack}` : `${alert.name}: ${never}`;
-      }),
+    (criteria.get(alert.name) ?? []).map((criterion) => {
+      const never = alert.unjudged ?? neverJudged(alert.metrics, manifest, alert.isOwn);
+      const lack = lackOfTime(alert, criterion, input);
+      return never === undefined ? lack && `${alert.name} ${lack}` : `${alert.name}: ${never}`;
+    }),
   );
   return obstacles.includes(undefined) ? undefined : obstacles[0];
 }

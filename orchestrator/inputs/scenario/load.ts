@@ -58,6 +58,8 @@ export interface LoadedScenario {
 
 export class ScenarioLoader {
   readonly #surroundings: ScenarioSurroundings;
+  /** For each list of rule files, whether they have `NODE_ALERT`. */
+  readonly #haveNodeAlert = new WeakMap<readonly string[], boolean>();
 
   constructor(surroundings: ScenarioSurroundings) {
     this.#surroundings = surroundings;
@@ -138,7 +140,9 @@ export class ScenarioLoader {
     const namesNodeAlert = [...scenario.criteria, ...(scenario.notJudged ?? [])].some(
       ({ alert }) => alert === NODE_ALERT,
     );
-    if (!namesNodeAlert && !hasOwnNodeAlert(this.#surroundings.home, manifest.files.rules)) alerts.delete(NODE_ALERT);
+    const isInFiles = (files: readonly string[]) => hasOwnNodeAlert(this.#surroundings.home, files);
+    if (!namesNodeAlert && !this.#haveNodeAlert.getOrInsertComputed(manifest.files.rules, isInFiles))
+      alerts.delete(NODE_ALERT);
     const problems = checkScenario({
       source,
       scenario,

@@ -19,6 +19,7 @@ import {
   parsePercent,
   parseRelativeObjective,
 } from '../../model/units.ts';
+import type { Inspection } from '../../programs/k6/own_load.ts';
 import { type Size, withAddedNodes } from './added_nodes.ts';
 import { pointParameters } from './crash_points.ts';
 import { readCriteria } from './criteria.ts';
@@ -60,6 +61,8 @@ export interface ScenarioOptions {
   readonly processesMax?: number;
   /** Obtains k6 for a script with its own executors. The default shows no progress. */
   readonly obtainTools?: (names: readonly ToolName[]) => Promise<ReadonlyMap<ToolName, ObtainedTool>>;
+  /** Keeps what k6 has said about a script for the next scenario with it. No script may change while this is in use. */
+  readonly inspections?: Map<string, Promise<Inspection>>;
 }
 
 /**

@@ -65,7 +65,7 @@ async function withExecutors(
   home: string,
   manifest: SystemManifest,
   load: LoadPlan,
-  { timeScale, rate, obtainTools = obtain }: ScenarioOptions,
+  { timeScale, rate, obtainTools = obtain, inspections = new Map() }: ScenarioOptions,
 ): Promise<LoadPlan> {
   const script = scriptFile(home, load);
   const environment = {
@@ -76,8 +76,10 @@ async function withExecutors(
       ...(load.own === undefined && { ratePerSecond: load.ratePerSecond, durationSeconds: load.durationMs / 1000 }),
     }),
   };
-  const binary = (await obtainTools(['k6'])).get('k6')!.path;
-  const inspection = await inspect({ binary, script, environment, workingDirectory: home });
+  const inspection = await inspections.getOrInsertComputed(JSON.stringify([script, environment]), async () => {
+    const binary = (await obtainTools(['k6'])).get('k6')!.path;
+    return inspect({ binary, script, environment, workingDirectory: home });
+  });
   const thresholds = Object.entries(inspection.thresholds ?? {}).flatMap(([metric, all]) =>
     all.map((each) => ({ metric, expression: typeof each === 'string' ? each : each.threshold })),
   );

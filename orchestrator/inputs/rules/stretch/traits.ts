@@ -67,8 +67,7 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
     })
     .sort((a, b) => b.limitMs - a.limitMs);
   return {
-    obstacle:
-      selectorsOf(rule.expression).length === 0 ? HEARTBEAT : parts.flatMap((part) => obstacleIn(part) ?? [])[0],
+    obstacle: obstacleOf(rule, rules),
     awaitsJob: parts.flatMap((part) => awaitedJob(part) ?? [])[0],
     age,
     readsEvents: calling(OF_EVENTS).length > 0 && !parts.some(isRatio),
@@ -81,6 +80,12 @@ export function findTraits(rule: AlertingRule, rules: RuleSet): Traits {
     countsSamples: calling(OF_SAMPLES).length > 0,
     rated: calling(OF_COUNTERS).flatMap((call) => partsIn(call).flatMap((part) => selectedMetric(part) || [])),
   };
+}
+
+/** Says why the rule cannot be judged in stretched time. Returns undefined if it can. */
+export function obstacleOf(rule: AlertingRule, rules: RuleSet): string | undefined {
+  if (selectorsOf(rule.expression).length === 0) return HEARTBEAT;
+  return partsOf(rule, rules).flatMap((part) => obstacleIn(part) ?? [])[0];
 }
 
 /** Whether a run of this length and scrape interval can judge the rule in real time. Its processes are too new for an age. */
