@@ -22,14 +22,20 @@ type ObjectOf<F extends Fields> = { [K in Exclude<keyof F, OptionalKey<F>>]: Typ
 };
 
 /**
- * Returns a function that gives one sentence for each mistake in a value. It compiles the schema on its first call.
+ * Returns a function that gives one sentence for each mistake in a value.
  * @param title what the reader calls the value, such as `the manifest`
  */
 export function validatorOf(schema: Schema, title: string): (value: unknown) => string[] {
-  let validate: ValidateFunction | undefined;
+  const compiled = new Map<string, ValidateFunction>();
   const nameOf = (path: Path) => (path.length === 0 ? title : `\`${path.map(accessor).join('').replace(/^\./, '')}\``);
   return (value) => {
-    validate ??= compile(schema);
+    // Compiling takes far longer than validating, and a manifest has few of the possible fields.
+    const fields = Object.entries(schema.properties ?? {});
+    const absent = fields.flatMap(([name]) => (Object(value)[name] === undefined ? name : []));
+    const properties = { ...schema.properties, ...Object.fromEntries(absent.map((name) => [name, true])) };
+    const validate = compiled.getOrInsertComputed(absent.join(), () =>
+      compile({ ...schema, ...(absent.length > 0 && { properties }) }),
+    );
     return validate(value) ? [] : mistakesOf(validate.errors ?? [], nameOf).map(({ message }) => message);
   };
 }
