@@ -35,14 +35,15 @@ interface Destination {
 export function addressing(
   script: string,
   { environment = {} }: Pick<SystemManifest, 'environment'>,
-  { via, own, scriptPath }: Pick<LoadPlan, 'via' | 'own' | 'scriptPath'>,
+  { via, own, scriptPath, workload }: Pick<LoadPlan, 'via' | 'own' | 'scriptPath' | 'workload'>,
   { targets, front, fence, journal }: Destination,
   shell: NodeJS.ProcessEnv = process.env,
 ): Addressing {
   const urls = via === undefined ? targets : [];
   const isSet = (name: string) =>
     front === undefined ? urls.length > 0 && environment[name] === undefined : name in front.values[0]!;
-  const variables = addressVariables(script).filter(({ name }) => isSet(name));
+  // The script of the workloads has none, and is slow to parse.
+  const variables = workload === undefined ? addressVariables(script).filter(({ name }) => isSet(name)) : [];
   const ofShell = variables
     .map(({ name }) => name)
     .filter((name) => shell[name] && shell[name] !== front?.values[0]?.[name]);

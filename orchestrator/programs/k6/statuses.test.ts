@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
+import { PROJECT_ROOT } from '../../../basics/installation.ts';
 import { namedStatuses } from './statuses.ts';
 
 const directory = mkdtempSync(join(tmpdir(), 'statuses-'));
@@ -19,3 +20,8 @@ test.each([
 ])('%s names %j', (source, statuses) => expect(named(source)).toEqual(statuses));
 
 test('a script that accepts all below 500 names all of them', () => expect(named('r.status < 500')).toContain(418));
+
+test('the statuses that are written down for the workloads are those in their code', () => {
+  const script = join(PROJECT_ROOT, 'loadtests/workloads/main.ts');
+  expect(new Set(namedStatuses(script))).toEqual(new Set(named(`import ${JSON.stringify(script)};`)));
+});
