@@ -6,6 +6,7 @@ import { expect, test } from '@jest/globals';
 
 const root = join(import.meta.dirname, '../..');
 const RECORDER = join(import.meta.dirname, 'testing/loaded_modules.mjs');
+const OF_RUNS = ['run', 'verdict', 'report', 'bundle'];
 
 function loadedBy(...words: string[]) {
   const { status, output } = spawnSync(process.execPath, ['--import', RECORDER, ...words], {
@@ -44,6 +45,12 @@ test.each(['gate', 'scale', 'bombarder', 'simulate', 'history'])('the help of %s
   expect(roomsOf(files)).toEqual(['commands', 'model']);
 });
 
+test.each(['run --help', 'status'])('%s loads nothing that makes, judges or reports a run', (command) => {
+  const { status, files } = gameday(...command.split(' '));
+  expect(status).toBe(0);
+  expect(roomsOf(files).filter((room) => OF_RUNS.includes(room))).toEqual([]);
+});
+
 test('history check loads the checkers, and nothing that knows a run', () => {
   const { status, files } = gameday('history', 'check', 'no-such-history.edn');
   expect(status).toBe(2);
@@ -54,7 +61,7 @@ test('check loads one system, no engine, and no package that only a run needs', 
   const { status, packages, files } = gameday('check', 'kv/leader-kill');
   expect(status).toBe(0);
   expect(packages.filter((name) => ['fastify', 'protobufjs', 'tar', 'undici'].includes(name))).toEqual([]);
-  expect(roomsOf(files).filter((room) => ['gate', 'search', 'drill', 'init'].includes(room))).toEqual([]);
+  expect(roomsOf(files).filter((room) => [...OF_RUNS, 'gate', 'search', 'drill', 'init'].includes(room))).toEqual([]);
   const ofOthers = files.filter((file) => /^(services\/(counter|graph|avalanche)|simulator)\//.test(file));
   // Every backend declares its flags and abilities, in a file that loads nothing else of it.
   expect(ofOthers).toEqual(['simulator/backend/backend.ts']);

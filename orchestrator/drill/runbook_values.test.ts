@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
-import { PROJECT_ROOT, RUNBOOKS } from '../inputs/project.ts';
-import { runbookFor } from '../model/runbook_text.ts';
+import { PROJECT_ROOT } from '../inputs/project.ts';
+import { RUNBOOKS, runbookFor } from '../model/runbook_text.ts';
 import { valuesText } from './runbook/queries.ts';
 import { parseSteps } from './runbook/steps.ts';
 

@@ -17,9 +17,6 @@ import { readScript } from './scenario/script_load.ts';
 
 export { PROJECT_ROOT } from '../../basics/installation.ts';
 
-/** The directory of a home's runbooks, unless its manifest names another. */
-export const RUNBOOKS = 'docs/runbooks';
-
 export function scenarioLoader(
   root: string,
   systems: Systems,

@@ -6,7 +6,7 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync } from 'node:fs';
 import { basename, dirname, join, relative, sep } from 'node:path';
 import { DATA_FOLDER, isRendered } from '../files/data_directory.ts';
 import type { RunRecord } from '../model/record.ts';
-import { RUNBOOKS } from './project.ts';
+import { RUNBOOKS } from '../model/runbook_text.ts';
 
 /** The folder of the copies in the run directory. */
 export const OWN_FILES_FOLDER = 'system';

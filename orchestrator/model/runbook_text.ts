@@ -1,3 +1,6 @@
+/** The directory of a home's runbooks, unless its manifest names another. */
+export const RUNBOOKS = 'docs/runbooks';
+
 /**
  * Returns a runbook for the given systems. Systems share the runbook of an alert; a section such as `## System kv`
  * applies to that system only and is removed for the others.

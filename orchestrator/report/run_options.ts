@@ -1,9 +1,9 @@
 /** Chooses the dashboards, runbooks and settings for the pages of a run: the live page and the reports. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { RUNBOOKS } from '../inputs/project.ts';
 import { isDownloaded, ownFilesOf, type RunLocation } from '../inputs/system_files.ts';
 import type { RunRecord } from '../model/record.ts';
+import { RUNBOOKS } from '../model/runbook_text.ts';
 import type { ReportOptions } from './write.ts';
 
 export interface ReportedRun {

@@ -17,7 +17,7 @@ import type { Namespace } from '../programs/namespaces/own.ts';
 
 /**
  * A place for a run's nodes and a way to gather its series. `Flags` is the type of the backend's own flag values.
- * `check` and the help load every backend, so a large package that only a run needs is imported in `prepare`.
+ * `check` and the help load every backend, so what only a run needs, such as this room, is imported in `prepare`.
  */
 export interface Backend<Flags = object> extends Place {
   /** Describes the backend in one line of the manual. */

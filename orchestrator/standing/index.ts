@@ -1,4 +1,7 @@
-/** Standing clusters: nodes that keep running between commands, with the programs that watch them. */
+/**
+ * Standing clusters: nodes that keep running between commands, with the programs that watch them. This room imports `run` and
+ * `report` late, since they are half of all modules, and `status`, `verify` and `down` need neither.
+ */
 
 export { StateAgreement } from './agreement.ts';
 export { type AttachedCluster, type StandingCluster, StandingClusters, type UpOptions } from './clusters.ts';

@@ -10,7 +10,7 @@ import { removeLeftCheckouts } from '../inputs/versions/previous.ts';
 import { errorRecord, errorText } from '../model/error.ts';
 import { RUN_FILES } from '../model/record.ts';
 import { thawLeftDisks } from '../programs/disk/node_disks.ts';
-import { type Host, readMigrated } from '../run/index.ts';
+import type { Host } from '../run/index.ts';
 
 export interface CleanUp {
   /** A sentence for each run that had left something. */
@@ -31,6 +31,7 @@ export async function thawKilledRuns(bases: readonly string[], note: (text: stri
 
 /** @param bases the `.gameday` directories to search */
 export async function cleanUpKilledRuns(bases: readonly string[], host: Host): Promise<CleanUp> {
+  const { readMigrated } = await import('../run/index.ts');
   const done: string[] = [];
   const failed: string[] = [];
   // Each cluster of a gate is a run in the gate's folder.

@@ -7,7 +7,7 @@ import { askStatuses, statusOf } from '../members/node_statuses.ts';
 import { bridgeUrlOf } from '../model/bridge.ts';
 import { instanceOf } from '../model/node_address.ts';
 import { PromApi } from '../programs/prometheus/api.ts';
-import { presentRates, type Traffic, type TrafficSource, trafficOfNodes } from '../report/index.ts';
+import type { Traffic, TrafficSource } from '../report/index.ts';
 import type { ReadState } from './verification.ts';
 
 /** A figure that is not known is undefined. */
@@ -59,6 +59,7 @@ export function trySnapshot(url: string, watched: Watched): Promise<Snapshot | s
 }
 
 async function takeSnapshot(api: PromApi, watched: Watched): Promise<Snapshot> {
+  const { presentRates, trafficOfNodes } = await import('../report/index.ts');
   const { manifest, nodes, bridgeUrl, nodeStatusUrl, load } = watched;
   const traffic = (await load?.(api)) ?? (await trafficOfNodes(manifest)(api));
   const {

@@ -3,11 +3,9 @@
 import { isLocked } from '../../context/directory.ts';
 import { LABELLED_FILE } from '../../inputs/compose/labels.ts';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
-import { type Backend, liveSource } from '../../run/index.ts';
+import type { Backend } from '../../run/index.ts';
 import { copyLeftBy } from './copy_place.ts';
 import { leftCopies } from './leftovers.ts';
-import { copyDriver, withContainers } from './named_services.ts';
-import { withNetwork } from './network.ts';
 import { cleanUpOlderRun } from './older_runs.ts';
 import { removeCopy } from './removal.ts';
 
@@ -37,9 +35,12 @@ export const compose: Backend = {
   whyNoParameters: ({ compose }) =>
     compose?.images ? undefined : 'the Compose file starts the nodes: set it there, or use it in `compose.images`',
   isAskedForBy: (manifest) => manifest.compose !== undefined && manifest.start === undefined,
-  manifest: (manifest, _flags, home) => withContainers(manifest, home),
+  manifest: async (manifest, _flags, home) => (await import('./named_services.ts')).withContainers(manifest, home),
 
   async prepare({ manifest, home }) {
+    const { liveSource } = await import('../../run/index.ts');
+    const { copyDriver } = await import('./named_services.ts');
+    const { withNetwork } = await import('./network.ts');
     return liveSource(withNetwork(await copyDriver(manifest, home)));
   },
 

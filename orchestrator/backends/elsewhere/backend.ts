@@ -7,7 +7,7 @@ import { missingHooks } from '../../inputs/scenario/fault_support.ts';
 import { each, REAL_MEMBERS } from '../../model/capabilities.ts';
 import { GamedayError } from '../../model/error.ts';
 import { commaSeparated } from '../../model/flag_values.ts';
-import { type Backend, liveSource } from '../../run/index.ts';
+import type { Backend } from '../../run/index.ts';
 import { connectElsewhere } from './cluster.ts';
 import { shapeRefusal } from './network.ts';
 import { atTargets } from './targets.ts';
@@ -57,7 +57,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
   alsoChosenBy: 'processes',
   isDefaultFor: ({ manifest, scenario }) => manifest.start === undefined && scenario?.simulator === undefined,
   manifest: (manifest, { targets }) => (targets === undefined ? manifest : atTargets(manifest, targets)),
-  prepare({ manifest }) {
+  async prepare({ manifest }) {
     if (manifest.elsewhere === undefined) {
       const lack = manifest.start === undefined ? '`start`' : '`elsewhere`';
       throw new GamedayError(
@@ -65,6 +65,7 @@ export const elsewhere: Backend<ElsewhereFlags> = {
         `the manifest of ${manifest.name} has no ${lack}: give the addresses of running nodes, such as --targets http://10.0.0.1:2379, or set \`elsewhere\` in the manifest`,
       );
     }
+    const { liveSource } = await import('../../run/index.ts');
     return liveSource({ tools: systemTools(manifest), start: connectElsewhere, receiverPort: RECEIVER_PORT });
   },
 };

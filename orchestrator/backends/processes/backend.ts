@@ -9,7 +9,7 @@ import { GamedayError } from '../../model/error.ts';
 import { hasFamily } from '../../model/fault_kinds.ts';
 import { resourceOf } from '../../model/shortage.ts';
 import { obtainCallWatcher } from '../../programs/call_watcher/availability.ts';
-import { type Backend, type ClusterDriver, liveSource, type Source } from '../../run/index.ts';
+import type { Backend, ClusterDriver, Source } from '../../run/index.ts';
 import { ProcessCluster } from './cluster.ts';
 import { inNamespaces, isIsolated, obtainFilter } from './isolated.ts';
 import { onLoopback } from './network/loopback.ts';
@@ -39,7 +39,8 @@ export const processes: Backend = {
 };
 
 /** The source of a run whose nodes are processes of this machine. */
-function processSource(loaded: LoadedScenario): Source {
+async function processSource(loaded: LoadedScenario): Promise<Source> {
+  const { liveSource } = await import('../../run/index.ts');
   const { manifest, scenario } = loaded;
   const diskBytes = ownDiskBytes(loaded);
   const hasOwnNetwork = isIsolated(loaded);

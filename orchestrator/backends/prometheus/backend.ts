@@ -10,7 +10,6 @@ import { durationLiteral } from '../../model/units.ts';
 import type { Span } from '../../model/verdict.ts';
 import { type Endpoint, parseEndpoint } from '../../programs/prometheus/endpoint.ts';
 import type { Backend, Host } from '../../run/index.ts';
-import { existingSystem, withoutFaults } from './existing.ts';
 import { parseMatch } from './selectors.ts';
 
 export interface PrometheusFlags {
@@ -56,7 +55,8 @@ export const prometheus: Backend<PrometheusFlags> = {
   },
   alsoChosenBy: 'processes',
 
-  refusal({ scenario }) {
+  async refusal({ scenario }) {
+    const { withoutFaults } = await import('./existing.ts');
     const { scenario: rest, notJudged } = withoutFaults(scenario);
     if (rest.criteria.length > 0) return undefined;
     const why =
@@ -66,8 +66,8 @@ export const prometheus: Backend<PrometheusFlags> = {
     return `nothing to judge: no fault is injected, and ${why}`;
   },
 
-  prepare: (_loaded, flags, host) =>
-    existingSystem({
+  prepare: async (_loaded, flags, host) =>
+    (await import('./existing.ts')).existingSystem({
       prometheus: endpointOf(flags, host),
       match: flags.match ?? [],
       window: windowOf(flags, Date.now()),

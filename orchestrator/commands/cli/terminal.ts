@@ -31,3 +31,8 @@ export function createTerminal(
 export function widthOf({ isTTY, columns }: OutputStream): number {
   return isTTY ? columns || 80 : Number.POSITIVE_INFINITY;
 }
+
+/** The progress text while nodes start. */
+export function readyText(ready: number, total: number): string {
+  return ready === 0 ? `starting ${total} ${total === 1 ? 'node' : 'nodes'}` : `${ready} of ${total} nodes ready`;
+}

@@ -5,7 +5,6 @@ import { isLocked } from '../../context/directory.ts';
 import { GamedayError } from '../../model/error.ts';
 import { EXIT, type ExitCode } from '../../model/exit_code.ts';
 import { endLeftovers, removeJudgeCopies } from '../../programs/process/leftovers.ts';
-import { removeAbandonedServerFolders } from '../../run/index.ts';
 import { assertStopped, cleanUpKilledRuns, STOP_GRACE_MS, thawKilledRuns } from '../../standing/index.ts';
 import { hostOf } from '../cli/backend_choice.ts';
 import { clusterNamed } from '../cli/cluster_choice.ts';
@@ -50,7 +49,10 @@ export async function downCommand(context: Context, word: string | undefined, fl
   for (const line of done) print(context, line);
   for (const line of failed) note(context, line);
   assertStopped(left);
-  if (flags.all) for (const base of basesSeen(context)) removeAbandonedServerFolders(base);
+  if (flags.all) {
+    const { removeAbandonedServerFolders } = await import('../../run/index.ts');
+    for (const base of basesSeen(context)) removeAbandonedServerFolders(base);
+  }
   if (flags.deleteData)
     for (const { name, clusters } of cluster ? [cluster] : allClusters(context)) clusters.deleteData(name);
   if (wanted.length > 0) print(context, `stopped ${counted(wanted.length, 'process', 'processes')}`);

@@ -17,7 +17,7 @@ import { type Context, commandFor, note, print, programName } from '../cli/conte
 import type { SetFlags } from '../cli/flags.ts';
 import { obtainOptionalTools, obtainProgramFolders, obtainTools } from '../cli/obtain_tools.ts';
 import { manifestHere, oneSystem } from '../cli/system_choice.ts';
-import { readyText } from '../run/progress.ts';
+import { readyText } from '../cli/terminal.ts';
 import { notRunningError, replacementHint } from './running.ts';
 
 export interface UpFlags extends SetFlags {

@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { assignPorts, StandingNodes } from '../../standing/index.ts';
 import { type Context, note } from '../cli/context.ts';
-import { readyText } from '../run/progress.ts';
+import { readyText } from '../cli/terminal.ts';
 
 export interface OwnCluster {
   readonly system: string;

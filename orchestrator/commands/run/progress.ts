@@ -19,7 +19,7 @@ import { durationLiteral } from '../../model/units.ts';
 import { describeExample } from '../../print/anomaly.ts';
 import { shorten } from '../../print/columns.ts';
 import { firingName, withShortValues } from '../../report/index.ts';
-import { type Terminal, widthOf } from '../cli/terminal.ts';
+import { readyText, type Terminal, widthOf } from '../cli/terminal.ts';
 import { linkLines, type PagedRun } from './page_links.ts';
 
 /** Without a terminal, the interval between two lines about the load or the judging. */
@@ -313,11 +313,6 @@ export class RunProgress {
     if (this.#live) this.#terminal.stderr.write(CLEAR_LINE);
     this.#live = false;
   }
-}
-
-/** The progress text while nodes start. */
-export function readyText(ready: number, total: number): string {
-  return ready === 0 ? `starting ${total} ${total === 1 ? 'node' : 'nodes'}` : `${ready} of ${total} nodes ready`;
 }
 
 function describeFault(

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, test } from '@jest/globals';
-import { RUNBOOKS } from '../../inputs/project.ts';
+import { RUNBOOKS } from '../../model/runbook_text.ts';
 import { Playground, portForUp, root } from '../../testing/cli.ts';
 import { parseSteps } from './steps.ts';
 

@@ -2,7 +2,8 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '@jest/globals';
 import { temporaryFolder } from '../../../basics/testing/folders.ts';
-import { PROJECT_ROOT, RUNBOOKS } from '../project.ts';
+import { RUNBOOKS } from '../../model/runbook_text.ts';
+import { PROJECT_ROOT } from '../project.ts';
 import { exportRules } from '../rules/export.ts';
 import { runbookWarnings } from './runbook_ranges.ts';
 

@@ -5,7 +5,7 @@ import type { SystemManifest } from '../../../api/system.ts';
 import { counted } from '../../../basics/counted.ts';
 import { programCommand } from '../../../basics/program_command.ts';
 import { keepSecretDigests } from '../../files/secret_digests.ts';
-import { RUNBOOKS } from '../../inputs/project.ts';
+import { RUNBOOKS } from '../../model/runbook_text.ts';
 import { scrapeTimes } from '../../model/scrape_times.ts';
 import { FAULTS_FILE } from './faults_by_hand.ts';
 import type { Subject } from './subject.ts';

@@ -8,10 +8,9 @@ import { readRoutes, rehearsalOf } from '../../programs/alertmanager/routes.ts';
 import { dashboardLink, startGrafana } from '../../programs/grafana/server.ts';
 import { reservePorts } from '../../programs/process/ports.ts';
 import { isReady, type ServerPlace, startServer } from '../../programs/process/server.ts';
-import { standingPage } from '../../report/index.ts';
 import type { Observation, StandingObserver } from '../clusters.ts';
 import { ADDRESSES, type Addresses, observerPrograms } from './programs.ts';
-import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
+import type { WatchedCluster } from './prometheus_files.ts';
 import { startWithRulesLast } from './prometheus_start.ts';
 
 export interface ObserversOptions extends WatchedCluster, ServerPlace {
@@ -37,12 +36,14 @@ export async function startObservers(options: ObserversOptions): Promise<Observa
     spanMetrics: tools.has('otelcol-contrib') ? at.spanMetrics : undefined,
   };
   const links = { runbookBase: `http://${at.page}/docs/`, dashboardBase: `${grafana?.url ?? `http://${at.page}`}/` };
+  const { writeStandingFiles } = await import('./prometheus_files.ts');
   const configFile = writeStandingFiles(options, directory, others, links);
   writeFileSync(join(directory, 'alertmanager.yml'), rehearsalOf(readRoutes(join(root, 'alerts/alertmanager.yml'))));
   const programs = observerPrograms(root, at)
     .filter(({ tool }) => tools.has(tool))
     .map(({ tool, ...program }) => ({ ...program, command: tools.get(tool)!.path }));
   const prometheus = programs.find(({ name }) => name === 'prometheus')!;
+  const { standingPage } = await import('../../report/index.ts');
   const page = standingPage({ ...options, address: at.page, prometheusUrl: prometheus.url });
   for (const program of programs) if (program !== prometheus) await startServer(program, options);
   const observers = [...programs, page].map(({ name, url, readyUrl }) => ({ name, url, readyUrl }));

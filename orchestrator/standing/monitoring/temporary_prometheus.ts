@@ -2,8 +2,7 @@
 import { basename, join } from 'node:path';
 import { tidyAway } from '../../files/housekeeping.ts';
 import { type Prometheus, startPrometheus } from '../../programs/prometheus/server.ts';
-import { runRegistry } from '../../run/index.ts';
-import { type WatchedCluster, writeStandingFiles } from './prometheus_files.ts';
+import type { WatchedCluster } from './prometheus_files.ts';
 import { startWithRulesLast } from './prometheus_start.ts';
 
 /** Starts Prometheus in the empty folder `path`. When `work` has ended, it stops Prometheus and deletes the folder. */
@@ -12,6 +11,8 @@ export async function withTemporaryPrometheus<T>(
   { binary, path, signal }: { readonly binary: string; readonly path: string; readonly signal: AbortSignal },
   work: (url: string) => Promise<T>,
 ): Promise<T> {
+  const { runRegistry } = await import('../../run/index.ts');
+  const { writeStandingFiles } = await import('./prometheus_files.ts');
   let prometheus: Prometheus | undefined;
   try {
     const registry = runRegistry({ id: basename(path), path });
