@@ -8,7 +8,7 @@ import type { Criterion } from '../model/scenario.ts';
 import { intersect, lengthOf, longest, subtract, totalMs, union } from '../model/spans.ts';
 import { withSpeedDependence } from '../model/speed.ts';
 import type { CriterionResult, Interval, Result, Span } from '../model/verdict.ts';
-import { describeFirings, type Firing } from './firing_text.ts';
+import { describeFirings, describeSlowRecovery, type Firing } from './firing_text.ts';
 import { Firings } from './firings.ts';
 import type { NoRuleData, RuleData, RuleFacts, RunFacts, ScrapeGap } from './inputs.ts';
 import { commonStall, gapCause, machineReason, starvationOf } from './machine.ts';
@@ -191,7 +191,8 @@ class Judgement {
 
   /** Returns a failure, or inconclusive if the machine, not the system, explains the slowness of `fired`. */
   #blamed(fired: Firing, all: readonly Firing[], expectation = ''): Conclusion {
-    const { reason, subjects } = this.#describe(fired, all);
+    const { reason: firings, subjects } = this.#describe(fired, all);
+    const reason = (this.#criterion.alert === 'RecoveryTooSlow' && describeSlowRecovery(all)) || firings;
     const { loadStoppedAt = Number.POSITIVE_INFINITY } = this.#run;
     // The missing load or an early heal may be the cause, except of lasting damage.
     if (this.#rule.annotations.stays === undefined && all.every(({ from }) => from > loadStoppedAt))

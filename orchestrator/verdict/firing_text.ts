@@ -56,6 +56,14 @@ export function describeFirings(
   return { reason: parts.join(''), subjects: [...subjects.values()] };
 }
 
+/** Describes the slowest recovery, since the times at which that rule fired tell a reader nothing. It is empty without values. */
+export function describeSlowRecovery(firings: readonly Firing[]): string {
+  const [worst] = firings.filter(({ peak, limit }) => peak && limit).sort((a, b) => b.peak! - a.peak!);
+  if (worst?.labels.fault === undefined) return '';
+  const [took, objective] = formatApart('seconds', worst.peak!, worst.limit!);
+  return `the recovery from the fault "${worst.labels.fault}" took at least ${took}, and the objective is ${objective}`;
+}
+
 /** Returns a text such as `; highest value 249 ms, limit 125 ms, at node 0`. */
 export function describeValue(firings: readonly Firing[], rule: QuotedRule, run: Circumstances): string {
   return valueText(firings, rule, run) + placeText(firings, run);

@@ -15,7 +15,7 @@
       <property name="max" value="99.2 ms"/>
       <property name="Availability" value="23.58 %"/>
     </properties>
-    <testcase classname="gameday.backed.backed-db-kill" name="RecoveryTooSlow silent outside faults" time="34.259"><failure type="fail" message="fired for 7.2 s (+27 s to +34.3 s), 12 s after the fault &quot;db-kill&quot; was over; highest value 18.1 s, objective recovery 10 s, at fault db-kill, injection 1">fired for 7.2 s (+27 s to +34.3 s), 12 s after the fault &quot;db-kill&quot; was over; highest value 18.1 s, objective recovery 10 s, at fault db-kill, injection 1
+    <testcase classname="gameday.backed.backed-db-kill" name="RecoveryTooSlow silent outside faults" time="34.259"><failure type="fail" message="the recovery from the fault &quot;db-kill&quot; took at least 18.1 s, and the objective is 10 s">the recovery from the fault &quot;db-kill&quot; took at least 18.1 s, and the objective is 10 s
 
 expr: (gameday_recovery_seconds or gameday_recovering_seconds)
   &gt; on () group_left () gameday_objective_recovery_seconds

@@ -15,7 +15,7 @@
       <property name="max" value="2.01 s"/>
       <property name="Availability" value="23.66 %"/>
     </properties>
-    <testcase classname="gameday.backed.backed-db-pause" name="RecoveryTooSlow silent outside faults" time="34.818"><error type="inconclusive" message="fired for 7.7 s (+27.1 s to +34.8 s), 12.1 s after the fault &quot;db-pause&quot; was over, and had been firing since +26.1 s; highest value 18.5 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine">fired for 7.7 s (+27.1 s to +34.8 s), 12.1 s after the fault &quot;db-pause&quot; was over, and had been firing since +26.1 s; highest value 18.5 s, objective recovery 10 s, at fault db-pause, injection 1; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine
+    <testcase classname="gameday.backed.backed-db-pause" name="RecoveryTooSlow silent outside faults" time="34.818"><error type="inconclusive" message="the recovery from the fault &quot;db-pause&quot; took at least 18.5 s, and the objective is 10 s; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine">the recovery from the fault &quot;db-pause&quot; took at least 18.5 s, and the objective is 10 s; but other programs used 96 % of the CPU, and the run&#39;s processes waited 10 % of the time for a CPU: repeat it on a quiet machine
 
 expr: (gameday_recovery_seconds or gameday_recovering_seconds)
   &gt; on () group_left () gameday_objective_recovery_seconds
