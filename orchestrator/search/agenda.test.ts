@@ -190,10 +190,12 @@ describe('what a trial shows', () => {
 
   test('a new leader is killed after its first writes, until the old one is back', async () => {
     const { designs } = await run(undefined, options);
-    const [cut, kill] = strikesAt(designs, { role: 'leader' }).find(
-      ({ faults }) => faults[0]!.kind === 'partition',
-    )!.faults;
-    expect(kill).toMatchObject({ kind: 'kill', target: 'same', waitMs: 700, lastsMs: cut!.lastsMs });
+    const {
+      load,
+      faults: [cut, kill],
+    } = strikesAt(designs, { role: 'leader' }).find(({ faults }) => faults[0]!.kind === 'partition')!;
+    expect(load.sendTo).toBe('leader');
+    expect(kill).toMatchObject({ kind: 'kill', target: 'same', waitMs: 700, lastsMs: 2 * cut!.lastsMs });
   });
 
   test('pairs go on from a fault that showed something new, and not from one that repeated another', async () => {

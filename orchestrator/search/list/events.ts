@@ -101,12 +101,18 @@ export function eventDesign(replay: EventReplay, holdMs: number): Design {
   const design = designOf(replay, holdMs);
   const { kind, target, settings, when, waitMs, isLong } = replay.strike;
   const cause = design.faults.at(-1)!;
-  const lastsMs = isLong ? holdMs : BRIEF_MS;
+  const { isHealed } = replay.event.step;
+  // The nodes that the first fault took have to be back for a whole election.
+  const lastsMs = isLong ? holdMs + (isHealed ? 0 : cause.lastsMs) : BRIEF_MS;
   const withinMs = cause.lastsMs + 2 * holdMs;
-  const atMs = cause.atMs + (replay.event.step.isHealed ? cause.lastsMs : 0);
+  const atMs = cause.atMs + (isHealed ? cause.lastsMs : 0);
   const strike = { name: 'at-the-event', kind, target, settings, lastsMs, atMs, follows: cause.name };
+  // A leader that is cut off collects writes only if the clients stay with it.
+  const { load } = replay.setup;
+  const isToLeader = 'role' in replay.event.when && load.workload !== undefined;
   return {
     ...design,
+    load: isToLeader ? { ...load, sendTo: LEADER } : design.load,
     durationMs: wholeSeconds(design.durationMs + withinMs + lastsMs + RECOVERY_MS),
     faults: [...design.faults, { ...strike, when, waitMs, withinMs }],
   };

@@ -3,9 +3,9 @@ import type { Prng } from '../../../basics/prng.ts';
 import type { FaultKind } from '../../model/fault_kinds.ts';
 import { type Design, type Fault, TAIL_MS, timeText } from '../design.ts';
 import type { Space } from '../space.ts';
-import { designOf, holdMsFor, type Step, stepsText } from './experiment.ts';
+import { BRIEF_MS, designOf, holdMsFor, type Step, stepsText } from './experiment.ts';
 import { overlapsOf } from './experiments.ts';
-import { allows, boardOf, CUTS, fits, isCommon, movesOf } from './moves.ts';
+import { allows, boardOf, CRASHES, CUTS, fits, isCommon, movesOf } from './moves.ts';
 import { loadsOf, setupsOf } from './setups.ts';
 
 export interface Race {
@@ -29,7 +29,7 @@ const OVERLAPS = 4;
 /** A cut lasts an election and this long at least, so that the others have written something. */
 const AFTER_ELECTION_MS = 700;
 /** A delay is at most this share of an election, so that the cluster still works. */
-const SLOWED = { faults: 4, delaysMs: [50, 100, 150], shareMax: 1 / 6, aheadMs: 700 };
+const SLOWED = { delaysMs: [50, 100, 150], shareMax: 1 / 6, aheadMs: 700 };
 const CRASH_MS = { least: 100, most: 1000 };
 const RANDOM = { gapMs: { least: 200, most: 2800 }, lastsMs: { least: 100, most: 3000 } };
 
@@ -102,32 +102,35 @@ export function drawSlowed(space: Space, { number, electionMs, avoid, random }: 
   const setup = turns[Math.floor(number / 2) % turns.length];
   const board = setup && boardOf(space, setup, false);
   if (setup === undefined || !allows(board!, 'latency') || avoid.includes('latency')) return undefined;
-  const moves = movesOf(board!).filter(
-    ({ kind, target }) => isCommon(kind) && !avoid.includes(kind) && target !== 'all',
-  );
+  const moves = movesOf(board!).filter(({ kind }) => isCommon(kind) && !avoid.includes(kind));
   if (moves.length === 0) return undefined;
   const delayMsMax = Math.ceil(SLOWED.shareMax * electionMs) || Number.POSITIVE_INFINITY;
-  // Most races are between two leaders.
-  const ofLeader = moves.filter(({ target }) => String(target).startsWith('leader'));
-  const steps = Array.from({ length: SLOWED.faults }, (_, place): Step[] => [
+  // Most races are between two leaders. After a crash of all nodes, the new leader also has to apply its log again.
+  const choices = [
+    moves.filter(({ kind, target }) => target === 'all' && CRASHES.includes(kind)),
+    moves.filter(({ target }) => String(target).startsWith('leader')),
+    moves.filter(({ target }) => target !== 'all'),
+    moves.filter(({ target }) => String(target).startsWith('leader')),
+  ].map((some) => (some.length > 0 ? some : moves));
+  const steps = choices.flatMap((some): Step[] => [
     {
       kind: 'latency',
       target: 'all',
       settings: { delay: timeText(Math.min(random.pick(SLOWED.delaysMs), delayMsMax)) },
     },
-    { ...random.pick(place > 0 && ofLeader.length > 0 ? ofLeader : moves), isDuring: true },
-  ]).flat();
+    { ...random.pick(some), isDuring: true },
+  ]);
   const holdMs = holdMsFor(electionMs);
   const design = designOf({ setup, steps }, holdMs);
-  const faults = Array.from({ length: SLOWED.faults }, (_, pair) => {
+  const faults = choices.flatMap((_, pair) => {
     const [slow, strike] = design.faults.slice(2 * pair);
     const lastsMs = between({ least: electionMs + AFTER_ELECTION_MS, most: 0.75 * holdMs }, random);
     return [
       { ...slow!, lastsMs: lastsMs + 2 * SLOWED.aheadMs },
-      { ...strike!, waitMs: SLOWED.aheadMs, lastsMs },
+      { ...strike!, waitMs: SLOWED.aheadMs, lastsMs: strike!.target === 'all' ? BRIEF_MS : lastsMs },
     ];
-  }).flat();
-  return { design: { ...design, faults }, text: `${SLOWED.faults} faults on a slow network` };
+  });
+  return { design: { ...design, faults }, text: `${choices.length} faults on a slow network` };
 }
 
 /** Runs one workload as fast as the system allows. Racy ones go first. */
