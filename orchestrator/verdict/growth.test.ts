@@ -25,7 +25,7 @@ const seriesAt = (times: readonly number[], labels = {}): MatrixSeries => ({
 });
 
 /** The steps of all range queries for so many services, whose rules record one name and are evaluated at moments of their own. */
-async function stepsAsked(services: number, seconds: number, areStored: boolean): Promise<number> {
+async function stepsAsked(services: number, seconds: number, areStored: boolean, skipsProof = false): Promise<number> {
   const groups = listOf(services, (service) => ({
     name: `${service}`,
     rules: [
@@ -49,7 +49,8 @@ async function stepsAsked(services: number, seconds: number, areStored: boolean)
   const heartbeats = new Map(alerts.map(({ group }, i) => [group.key, listOf(seconds, (second) => second * 1000 + i)]));
   const live = { rules, heartbeats };
   const querier = new RuleQuerier({ api: api as PromApi, rules, live, data: span, window: span, loading: span });
-  for (const rule of alerts) expect((await querier.query(rule)).data.missing.length === 0).toBe(areStored);
+  for (const rule of alerts)
+    expect((await querier.query(rule, { skipsProof })).data.missing.length === 0).toBe(areStored);
   return steps;
 }
 
@@ -99,6 +100,10 @@ test('long work on rules says how far it is, and stops when it ends', async () =
 
 test('a rule is evaluated over the whole run twice: for its values, and for its evidence', async () => {
   expect((await stepsAsked(1, 700, true)) - (await stepsAsked(1, 100, true))).toBe(2 * 600);
+});
+
+test('a silent rule whose silence decides nothing is evaluated once', async () => {
+  expect(await stepsAsked(1, 100, true, true)).toBe(100);
 });
 
 test('a value counts as usual only if it lasts for a whole interval within the load', async () => {

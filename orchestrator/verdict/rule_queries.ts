@@ -55,6 +55,18 @@ export interface RuleQuerierOptions {
   readonly loading: Span;
 }
 
+export interface Question {
+  /** The time in which the rule is evaluated, if not during the whole run. */
+  readonly during?: Span;
+  /** Set if the rule's silence decides nothing. Unless it fires, it then counts as one that could not have. */
+  readonly skipsProof?: boolean;
+}
+
+/** What shows whether a rule could have fired. */
+type Proof = Pick<RuleData, 'missing' | 'evidence' | 'capped'>;
+
+const NO_PROOF: Proof = { missing: [], evidence: [[]], capped: [] };
+
 /** Matches the label names that every version of Prometheus accepts in a selector. */
 const PLAIN_LABEL = /^[a-z]\w*$/i;
 
@@ -101,8 +113,7 @@ export class RuleQuerier {
     return !live.heartbeats.get(groupKey)?.some((time) => time >= middle);
   }
 
-  /** @param during the time in which the rule is evaluated, if not during the whole run */
-  async query(rule: AlertingRule, during?: Span): Promise<{ readonly facts: RuleFacts; readonly data: RuleData }> {
+  async query(rule: AlertingRule, { during, skipsProof }: Question = {}) {
     const { rules } = this.#options;
     const twin = this.#liveTwin(rule);
     const { key } = (twin ?? rule).group;
@@ -111,19 +122,15 @@ export class RuleQuerier {
     const isUnseen = this.#hasMissedLoad(key, rule.group.intervalMs) && !this.#options.live?.heartbeats.has(key);
     const live = isUnseen ? null : twin;
     const facts = ruleFacts(rule, rules, judgedSpan(rule, rules));
-    const { selectors, evidence, measured: compared } = needs(rule, rules);
     // Query the rule before its inputs, so that an invalid rule shows its own error.
     const values = await this.#options.api.queryRange(judgedExpression(rule.expression, rules), grid);
     refuseOverLimit(rule, values);
-    const [missing, evidenceSpans, areNumbers, firingUncapped, recorded] = await Promise.all([
-      this.#missing(selectors, grid),
-      Promise.all(evidence.map(async (expr) => this.#presence.spans(this.#judged(expr), grid))),
-      Promise.all(compared.map((expr) => this.#isNumber(this.#judged(expr), grid))),
-      this.#firingUncapped(rule, facts, grid),
-      live === null ? [] : this.#recorded(live),
-    ]);
     const alerts = alertValues(values, facts);
     const computed = simulateAlerts(alerts, facts, grid);
+    const [proof, recorded] = await Promise.all([
+      skipsProof && computed.firing.length === 0 ? NO_PROOF : this.#proof(rule, facts, grid, computed),
+      live === null ? [] : this.#recorded(live),
+    ]);
     const life = isRenewedByValue(rule) ? await this.#recordedLife(live, recorded, computed) : computed;
     // The values of a rule with `$value` in a label belong to other alerts than its intervals do.
     const isMeasured = life.firing.length > 0 && !isRenewedByValue(rule);
@@ -139,12 +146,22 @@ export class RuleQuerier {
           live === null || isRenewedByValue(rule)
             ? null
             : this.#disagreement(live, { judged: alerts, recorded, rule: facts, grid }),
-        missing,
-        evidence: [...evidenceSpans, ...areNumbers.filter((isNumber) => !isNumber).map(() => [])],
-        capped: subtract(firingUncapped, computed.firing),
+        ...proof,
         missedEvaluations: live === null ? [] : this.#missed(live),
-      },
+      } satisfies RuleData,
     };
+  }
+
+  async #proof(rule: AlertingRule, facts: RuleFacts, grid: Grid, { firing }: AlertLife): Promise<Proof> {
+    const { selectors, evidence, measured } = needs(rule, this.#options.rules);
+    const [missing, evidenceSpans, areNumbers, firingUncapped] = await Promise.all([
+      this.#missing(selectors, grid),
+      Promise.all(evidence.map(async (expr) => this.#presence.spans(this.#judged(expr), grid))),
+      Promise.all(measured.map((expr) => this.#isNumber(this.#judged(expr), grid))),
+      this.#firingUncapped(rule, facts, grid),
+    ]);
+    const neverNumbers = areNumbers.filter((isNumber) => !isNumber).map(() => []);
+    return { missing, evidence: [...evidenceSpans, ...neverNumbers], capped: subtract(firingUncapped, firing) };
   }
 
   /** Queries the limits for the rule's values. They are only quoted in reasons, so a query that fails is ignored. */

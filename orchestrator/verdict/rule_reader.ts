@@ -18,7 +18,7 @@ import type { QueriedRule } from './evaluate.ts';
 import type { ExistingSystem } from './existing_queries.ts';
 import type { NoRuleData, RunFacts } from './inputs.ts';
 import { judgedExpression, materialise } from './materialise.ts';
-import { type LiveRun, RuleQuerier, ruleFacts } from './rule_queries.ts';
+import { type LiveRun, type Question, RuleQuerier, ruleFacts } from './rule_queries.ts';
 import { gapsOf } from './scrapes.ts';
 
 /** The number of rules that are queried at once, which bounds the memory for their results. */
@@ -103,8 +103,7 @@ export class RuleReader {
     );
   }
 
-  /** @param during the time in which the rule is evaluated, if not during the whole run */
-  async queried(rule: AlertingRule, during?: Span): Promise<QueriedRule> {
+  async queried(rule: AlertingRule, question?: Question): Promise<QueriedRule> {
     const { rules, live, run, existing: system } = this.options;
     const queried = await tolerated(async () => {
       checkJudgeable(rule, rules, live?.rules);
@@ -116,7 +115,7 @@ export class RuleReader {
       const objection =
         system === undefined ? shortRangeOfNodes(rule, rules, run.scrapeIntervalMs) : await system.objection(rule);
       if (objection) throw new GamedayError('EXPRESSION_UNSUPPORTED', objection);
-      return this.#querier.query(rule, during);
+      return this.#querier.query(rule, question);
     });
     if ('because' in queried) return { rule: ruleFacts(rule, rules), data: queried, run };
     const { facts, data } = queried.value;

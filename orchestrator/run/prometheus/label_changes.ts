@@ -21,10 +21,16 @@ interface Pair {
   readonly exported: string;
 }
 
+const TARGET_LABELS = ['job', 'instance', 'node'];
+
 /** @param series label sets of the nodes' series that the alerts read, and of `up` */
 export function labelChanges(readers: readonly Reader[], series: readonly Labels[]): Change[] {
   const byMetric = Map.groupBy(series, (labels) => labels.__name__);
   const numbers = new Map(byMetric.get('up')?.map(({ instance, node }) => [instance, node]));
+  // Each alert looks at all series of its metrics, so those without any conflict are set aside first.
+  const conflicts = (labels: Labels) =>
+    labels.node !== numbers.get(labels.instance) || TARGET_LABELS.some((label) => `exported_${label}` in labels);
+  for (const [metric, all] of byMetric) if (!all.some(conflicts)) byMetric.delete(metric);
   const found = readers.flatMap((reader) => {
     const metrics = new Set(selectorsIn(reader).flatMap(({ name }) => name ?? []));
     return [...metrics].flatMap((metric) => {
@@ -48,12 +54,10 @@ function describeConflicts(
   series: readonly Labels[],
   numbers: ReadonlyMap<string | undefined, string | undefined>,
 ): string[] {
-  const texts = ['job', 'instance', 'node']
-    .filter((label) => meansExported(reader, metric, label, series))
-    .map(
-      (label) =>
-        `the label \`${label}\` that the nodes export on \`${metric}\` is stored as \`exported_${label}\`, and \`${label}\` is the target's: write \`exported_${label}\` in the rule, or export the label under another name`,
-    );
+  const texts = TARGET_LABELS.filter((label) => meansExported(reader, metric, label, series)).map(
+    (label) =>
+      `the label \`${label}\` that the nodes export on \`${metric}\` is stored as \`exported_${label}\`, and \`${label}\` is the target's: write \`exported_${label}\` in the rule, or export the label under another name`,
+  );
   const own = series.filter(({ instance, node }) => node !== numbers.get(instance));
   if (own.length === 0) return texts;
   if (own.some(({ node = '' }) => /^\d+$/.test(node))) {

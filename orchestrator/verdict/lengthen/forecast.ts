@@ -19,7 +19,7 @@ import type { ErrorsAbsent, Measured } from './measured.ts';
 import { findOutlook, type Outlook } from './outlook.ts';
 import { withoutOwnScrapes } from './own_scrapes.ts';
 import { beginsCalmly } from './readings.ts';
-import { summedTracks } from './sums.ts';
+import { type Summed, summedTracks } from './sums.ts';
 import type { Track } from './tracks.ts';
 import { Trial } from './trial.ts';
 
@@ -146,7 +146,7 @@ export class Forecast {
     if (obstacle !== undefined) return { kind: 'unable', because: `it cannot be stretched: ${obstacle}` };
     const scrapeMsOf = this.#scrapeMsOf;
     const share = (track: Track) => Math.min(1, subject.ticks.grid.stepMs / scrapeMsOf(track));
-    const sums = new Map<Subject['tracks'], Track[]>();
+    const sums = new Map<Subject['tracks'], Summed>();
     const summed = (tried: Subject) => sums.getOrInsertComputed(tried.tracks, () => summedTracks(tried, scrapeMsOf));
     const outlook = await findOutlook({
       subject,
@@ -155,7 +155,7 @@ export class Forecast {
       errors: this.#errors,
       counts,
       store: (tried, layout) =>
-        Trial.store(tried, layout, { api, name: nextName(), objectives: run.objectives, scrapeMsOf, summed }),
+        Trial.store(tried, layout, { api, nextName, objectives: run.objectives, scrapeMsOf, summed }),
     });
     const { awaitsJob } = subject.traits;
     if (outlook.kind === 'fires' && awaitsJob !== undefined && (situation.fault === undefined || outlook.afterMs < 0))

@@ -118,9 +118,7 @@ export class Lengthened {
     const queried = all.map((each) => each.queried);
     const asWritten = { ...judgeAlert(criterion, queried), stretched: [] };
     const isSeen = asWritten.result === (criterion.expect === 'silent' ? 'fail' : 'pass');
-    const isFitting =
-      all.every(({ forecast }) => forecast !== undefined) &&
-      named.every((rule) => fitsInto(lengthOf(run.loading), rule, rules, this.#around.schedule.scrapeMs));
+    const isFitting = all.every(({ forecast }) => forecast !== undefined) && named.every((rule) => this.#fits(rule));
     const isAmple = lengthOf(run.loading) >= AMPLE_LOAD_MS && asWritten.result === 'pass';
     if (isFitting && (isSeen || isAmple)) return asWritten;
     const answers: Answer[] = [];
@@ -129,6 +127,12 @@ export class Lengthened {
     // A rule that the run is long enough for keeps its result where there is nothing to continue.
     if (isFitting && decision.couldFire === false && asWritten.couldFire !== false) return asWritten;
     return toResult(asWritten, decision, queried);
+  }
+
+  /** Whether the load was long enough for the rule. */
+  #fits(rule: AlertingRule): boolean {
+    const { rules, run } = this.#reader.options;
+    return fitsInto(lengthOf(run.loading), rule, rules, this.#around.schedule.scrapeMs);
   }
 
   /** Says what an alert would do if the fault of these injections lasted. */
@@ -161,7 +165,8 @@ export class Lengthened {
 
   #prepare(rule: AlertingRule): Promise<Prepared> {
     const prepare = async (): Promise<Prepared> => {
-      const queried = await this.#reader.queried(rule);
+      const fits = await tolerated(() => this.#fits(rule));
+      const queried = await this.#reader.queried(rule, { skipsProof: 'value' in fits && !fits.value });
       const { data } = queried;
       const open = async ({ pending, firing }: AlertLife) =>
         Forecast.open(rule, pending.length + firing.length > 0, await this.#surroundingsOf(rule));
@@ -186,7 +191,8 @@ export class Lengthened {
   async #stepwise(rule: AlertingRule, queried: QueriedRule): Promise<QueriedRule> {
     const intervalMs = this.#around.schedule.scrapeMs;
     if (rule.group.intervalMs <= intervalMs) return queried;
-    return this.#reader.queried({ ...rule, group: { ...rule.group, intervalMs } }, queried.run.window);
+    const question = { during: queried.run.window, skipsProof: true };
+    return this.#reader.queried({ ...rule, group: { ...rule.group, intervalMs } }, question);
   }
 
   async #answer(criterion: Criterion, { queried, stepwise = queried, forecast, failure }: Prepared): Promise<Answer> {

@@ -1,6 +1,6 @@
 /**
  * Most rules only add up the rates of many series, as in `sum by (le) (rate(…))`. The rate of a sum is the sum of the rates,
- * so a continuation needs one series for each sum. Pure.
+ * so one series for each sum shows whether such a rule is quiet. Pure.
  */
 
 import type { SyntaxNode } from '@lezer/common';
@@ -14,11 +14,16 @@ import type { Track } from './tracks.ts';
 /** Gives what one sum can tell of a series' labels. */
 type View = (labels: Track['labels']) => unknown;
 
-/**
- * Returns the tracks, with one in place of all that the rule only adds up. It has the labels of the first of them.
- * @param intervalOf gives the time between two samples of a track
- */
-export function summedTracks({ tracks, rule, rules }: Subject, intervalOf: (track: Track) => number): Track[] {
+/** Tracks in which one stands for several that the rule only adds up. It has the labels of the first of them. */
+export interface Summed {
+  /** Only counters that never rose are added up, which changes no result. */
+  readonly exact: readonly Track[];
+  /** All are added up. While a counter is near 0, `rate` reads it a little differently than it does the sum. */
+  readonly rough: readonly Track[];
+}
+
+/** @param intervalOf gives the time between two samples of a track */
+export function summedTracks({ tracks, rule, rules }: Subject, intervalOf: (track: Track) => number): Summed {
   const selectors = partsOf(rule, rules).filter(({ node }) => node.name === 'VectorSelector');
   const uses = Map.groupBy(selectors, (part) => selectorsIn(part)[0]!.name);
   const sums = new Map([...uses].map(([name, parts]) => [name, parts.map(sumAround)]));
@@ -28,7 +33,11 @@ export function summedTracks({ tracks, rule, rules }: Subject, intervalOf: (trac
     const seen = around.map((view) => view!(track.labels));
     return JSON.stringify([track.labels.__name__, seen, intervalOf(track), track.isPresent.join('')]);
   });
-  return [...alike.values()].map((same) => same.reduce(add));
+  const groups = [...alike.values()];
+  const apart = groups.flatMap((same) => [
+    ...Map.groupBy(same, (track) => track.totals.at(-1) === 0 || track).values(),
+  ]);
+  return { exact: apart.map((same) => same.reduce(add)), rough: groups.map((same) => same.reduce(add)) };
 }
 
 /** A sum would hide the reset of one counter, or take it for a reset of all. */

@@ -12,12 +12,14 @@ import type { Interval } from '../../model/verdict.ts';
 import type { PromApi } from '../../programs/prometheus/api.ts';
 import { keyOf, labelsAgree } from '../../programs/prometheus/pieces.ts';
 import { store } from '../../programs/prometheus/write_series.ts';
+import type { AlertLife } from '../alert_state.ts';
 import { withSelectors } from '../dead_ends/outcomes.ts';
 import type { QueriedRule } from '../evaluate.ts';
 import type { RunFacts } from '../inputs.ts';
 import { judgedExpression } from '../materialise.ts';
-import { RuleReader } from '../rule_reader.ts';
+import { RuleReader, tolerated } from '../rule_reader.ts';
 import { type Layout, type Subject, thinned } from './layout.ts';
+import type { Summed } from './sums.ts';
 import { continuedSeries } from './timeline.ts';
 import type { Track } from './tracks.ts';
 
@@ -26,13 +28,12 @@ const SAMPLES_MAX = 3_000_000;
 
 export interface TrialOptions {
   readonly api: PromApi;
-  /** A name that no other trial of the run has. */
-  readonly name: string;
+  /** Returns a name that no other trial of the run has. */
+  readonly nextName: () => string;
   readonly objectives: RunFacts['objectives'];
   /** Gives the time between two scrapes of a series at home. */
   readonly scrapeMsOf: (track: Track) => number;
-  /** Gives the tracks that are stored in place of the subject's. */
-  readonly summed: (subject: Subject) => readonly Track[];
+  readonly summed: (subject: Subject) => Summed;
 }
 
 /** One series of a comparison, with its limit at each time. */
@@ -51,12 +52,15 @@ export class Trial {
   readonly layout: Layout;
   readonly #subject: Subject;
   readonly #options: TrialOptions;
+  readonly #name: string;
+  #life: Promise<AlertLife> | undefined;
   #asWritten: Promise<[RuleReader, AlertingRule]> | undefined;
 
   private constructor(subject: Subject, layout: Layout, options: TrialOptions) {
     this.layout = layout;
     this.#subject = subject;
     this.#options = options;
+    this.#name = options.nextName();
   }
 
   /** Throws EXPRESSION_UNSUPPORTED if the rule needs too many samples. */
@@ -68,14 +72,33 @@ export class Trial {
         'EXPRESSION_UNSUPPORTED',
         `its series would need ${Math.ceil(samples / 1e6)} million samples to cover the rule's time range, but the limit is ${SAMPLES_MAX / 1e6} million: mark it \`not_judged\``,
       );
-    await store(continuedSeries(options.summed(subject), layout, `${options.name}:`, intervalOf), options.api);
-    return new Trial(subject, layout, options);
+    const withTracks = async (tracks: readonly Track[]) => {
+      const trial = new Trial(subject, layout, options);
+      await store(continuedSeries(tracks, layout, `${trial.#name}:`, intervalOf), options.api);
+      return trial;
+    };
+    // Rough sums show that a rule is quiet, but not when it fires.
+    const { exact, rough } = options.summed(subject);
+    const small = 2 * rough.length <= exact.length ? await withTracks(rough) : undefined;
+    return small && (await small.#isQuiet()) ? small : withTracks(exact);
   }
 
   /** Evaluates the rule, and nothing else. */
   async firings(): Promise<readonly Interval[]> {
-    const [reader, rule] = await this.#prepared();
-    return (await reader.life(rule)).firing;
+    return (await this.#evaluated()).firing;
+  }
+
+  /** Whether the rule's condition never holds in the time that counts. */
+  async #isQuiet(): Promise<boolean> {
+    const { hasPast, lasting, countsFromMs } = this.layout;
+    const life = await tolerated(() => this.#evaluated());
+    const isOver = ({ to }: Interval) => to <= (hasPast ? lasting.from : countsFromMs);
+    return 'value' in life && life.value.pending.every(isOver) && life.value.firing.every(isOver);
+  }
+
+  #evaluated(): Promise<AlertLife> {
+    this.#life ??= this.#prepared().then(([reader, rule]) => reader.life(rule));
+    return this.#life;
   }
 
   /**
@@ -118,7 +141,8 @@ export class Trial {
 
   async #prepare(instead: ReadonlyMap<string, string>): Promise<[RuleReader, AlertingRule]> {
     const { rule: written, rules: all } = this.#subject;
-    const { api, name, objectives } = this.#options;
+    const { api, objectives } = this.#options;
+    const name = this.#name;
     const { startMs, endMs, lasting, enoughMs, enoughForAlertMs } = this.layout;
     const moved = <Kind extends Rule>(rule: Kind, enough: number): Kind => ({
       ...rule,
