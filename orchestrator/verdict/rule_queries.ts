@@ -76,7 +76,7 @@ const PLAIN_METRIC = /^[\w:]+$/;
 export class RuleQuerier {
   readonly #options: RuleQuerierOptions;
   readonly #presence: Presence;
-  /** Alerts that read one recorded name share the selectors of all rules that record it. */
+  /** Alerts that read one recorded series share the selectors of the rules that record it. */
   readonly #judgedTexts = new Map<string, string>();
   readonly #uncapped = new Map<RecordingRule, Promise<void>>();
 
