@@ -1,5 +1,7 @@
 /** The entry for the commands of a system, and for `simulate`. The files that declare their flags import `flags.ts` instead. */
 
+import type { ResultDocument } from './print/document.ts';
+
 export { type Context, note, pathWord, print, printJson, withProgramNames } from './commands/cli/context.ts';
 export { exitCodeOfError } from './commands/cli/exit_code.ts';
 export { type Colors, type Terminal, widthOf } from './commands/cli/terminal.ts';
@@ -26,6 +28,10 @@ export type { LoadInput } from './programs/k6/environment.ts';
 export type { LoadSummary } from './programs/k6/summary.ts';
 export type { WrittenSeries } from './programs/prometheus/remote_write.ts';
 export { samplesOf, sumOf } from './programs/prometheus/text_format.ts';
-export { writeResult } from './report/index.ts';
 export type { Firing } from './run/index.ts';
 export { compareStates, recordState, type StandingNodes, StateAgreement, type Verification } from './standing/index.ts';
+
+/** Writes a result in every format. The reports are loaded only now, since most of these commands write none. */
+export async function writeResult(directory: string, result: ResultDocument): Promise<string> {
+  return (await import('./report/index.ts')).writeResult(directory, result);
+}

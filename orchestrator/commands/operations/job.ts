@@ -10,7 +10,7 @@ import { tidyAway } from '../../files/housekeeping.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { type K6RunOptions, runK6 } from '../../programs/k6/run.ts';
 import type { LoadSummary } from '../../programs/k6/summary.ts';
-import { type Firing, firingRules, runRegistry } from '../../run/index.ts';
+import type * as Run from '../../run/index.ts';
 import type { Context } from '../cli/context.ts';
 import { obtainTools } from '../cli/obtain_tools.ts';
 
@@ -33,10 +33,14 @@ export interface Job {
   /** Runs a k6 script to its end, and leaves its log and summary in the job's folder. */
   runLoad(options: LoadOptions): Promise<LoadSummary>;
   /** Lets Prometheus evaluate a command's alert rules on the series, and returns the alerts that fire. */
-  evaluateRules(rules: Parameters<typeof firingRules>[0], series: Parameters<typeof firingRules>[1]): Promise<Firing[]>;
+  evaluateRules(
+    rules: Parameters<typeof Run.firingRules>[0],
+    series: Parameters<typeof Run.firingRules>[1],
+  ): Promise<Run.Firing[]>;
 }
 
 export async function startJob(context: Context, options: JobOptions): Promise<Job> {
+  const { firingRules, runRegistry } = await import('../../run/index.ts');
   const { root, directories, signals } = context;
   const tools: Tools = await obtainTools(context, options.tools);
   const id = runId(options.name, new Date(), randomBytes(2).toString('hex'));
