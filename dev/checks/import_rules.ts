@@ -50,6 +50,9 @@ export const ROOMS: Readonly<Record<string, readonly string[]>> = {
 /** The files through which the commands of a system use the orchestrator. */
 export const ORCHESTRATOR_ENTRIES = ['orchestrator/index.ts', 'orchestrator/flags.ts'];
 
+/** Second entries of upper rooms, for `list --runs`. A room's `index.ts` loads hundreds of modules. */
+const LIGHT_ENTRIES = ['orchestrator/report/history/index.ts', 'orchestrator/run/observe/project_history.ts'];
+
 const CORE_BASICS = ['basics/assert.ts', 'basics/binary.ts', 'basics/hash.ts', 'basics/prng.ts'];
 const SHARED = ['api/', 'basics/'];
 
@@ -61,6 +64,7 @@ function roomLayer(room: string, files = `orchestrator/${room}/`): Layer {
     may: [
       `orchestrator/${room}/`,
       ...others.map((other) => `orchestrator/${other}/${LOWER_ROOMS.includes(other) ? '' : 'index.ts'}`),
+      ...LIGHT_ENTRIES.filter((entry) => others.some((other) => entry.startsWith(`orchestrator/${other}/`))),
       ...SHARED,
       'checkers/index.ts',
       'checkers/jepsen/index.ts',

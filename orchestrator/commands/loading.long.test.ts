@@ -45,10 +45,19 @@ test.each(['gate', 'scale', 'bombarder', 'simulate', 'history'])('the help of %s
   expect(roomsOf(files)).toEqual(['commands', 'model']);
 });
 
-test.each(['run --help', 'status'])('%s loads nothing that makes, judges or reports a run', (command) => {
-  const { status, files } = gameday(...command.split(' '));
+test.each(['run --help', 'status', 'plan --nodes 150'])(
+  '%s loads nothing that makes, judges or reports a run',
+  (command) => {
+    const { status, files } = gameday(...command.split(' '));
+    expect(status).toBe(0);
+    expect(roomsOf(files).filter((room) => OF_RUNS.includes(room))).toEqual([]);
+  },
+);
+
+test('list --runs loads the history, and not the judge', () => {
+  const { status, files } = gameday('list', '--runs');
   expect(status).toBe(0);
-  expect(roomsOf(files).filter((room) => OF_RUNS.includes(room))).toEqual([]);
+  expect(roomsOf(files)).not.toContain('verdict');
 });
 
 test('history check loads the checkers, and nothing that knows a run', () => {

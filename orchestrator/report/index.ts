@@ -3,10 +3,7 @@
 export { withShortValues } from './checkers.ts';
 export { type ComparedRun, compareRuns } from './comparison.ts';
 export { expectationText } from './expectations.ts';
-export { type HistoryEntry, isEntry } from './history/entry.ts';
-export { type MainFigures, mainFiguresOf, valueText } from './history/noise.ts';
-export { entryFileOf, entryFiles, keepEntry, keepGateEntry, readEntry } from './history/store.ts';
-export { entryOfGate } from './history/summarise.ts';
+export { entryOfGate, keepGateEntry } from './history/summarise.ts';
 export { loadStart, outcomeOf, progressText, reportWindow } from './input.ts';
 export { noteFault } from './live/faults_by_hand.ts';
 export { LiveView } from './live/run_view.ts';
@@ -20,7 +17,7 @@ export {
   trafficOfLoad,
   trafficOfNodes,
 } from './live/traffic.ts';
-export { ROOMS, type Room, type Site, serveReport } from './open.ts';
+export { type Site, serveReport } from './open.ts';
 export { countsText, gravest, hrefOfRun, overviewHref, overviewOf, suiteResult, writeOverview } from './overview.ts';
 export { similarText } from './result/changes.ts';
 export { readingText } from './result/readings.ts';

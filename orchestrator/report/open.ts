@@ -16,10 +16,7 @@ import { refusalOf } from '../programs/loopback.ts';
 import { compareRuns } from './comparison.ts';
 import { comparisonResult } from './comparison_result.ts';
 import { COMPARISON_PAGE, HISTORY_PAGE, type History, historyResult } from './history/result.ts';
-
-/** The folders of a data directory that have reports. */
-export const ROOMS = ['runs', 'gates', 'searches'] as const;
-export type Room = (typeof ROOMS)[number];
+import { ROOMS, type Room } from './history/store.ts';
 
 /** What is served besides the run that was opened. */
 export interface Site {

@@ -11,7 +11,7 @@ import type { ExitCode } from '../../model/exit_code.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import { pathFrom } from '../../model/shell_word.ts';
 import { findLeftovers } from '../../programs/process/leftovers.ts';
-import type { HistoryEntry } from '../../report/index.ts';
+import type { HistoryEntry } from '../../report/history/index.ts';
 import { ProjectHistory, readConfinedRecord, runRegistry, type ViewerHost } from '../../run/index.ts';
 import { type Context, note, pathWord, print, programName } from '../cli/context.ts';
 import { obtainOptionalTools, obtainTools } from '../cli/obtain_tools.ts';

@@ -9,7 +9,8 @@ import { entryAt, idAt, storeEntry } from '../testing/entries.ts';
 import { writeReports } from '../write.ts';
 import type { HistoryEntry } from './entry.ts';
 import { figureText, P50, P95, P99, THROUGHPUT } from './noise.ts';
-import { ENTRIES_MAX, entryFileOf, entryFiles, keepEntry, keepGateEntry, readEntry } from './store.ts';
+import { ENTRIES_MAX, entryFileOf, entryFiles, keepEntry, readEntry } from './store.ts';
+import { keepGateEntry } from './summarise.ts';
 
 const base = folderForEachTest();
 const folder = join(base, 'runs', idAt(0));

@@ -7,7 +7,10 @@ import { HISTORY_FOLDER, makeFolder } from '../../files/data_directory.ts';
 import { tidy, tidyAway } from '../../files/housekeeping.ts';
 import { replaceFile } from '../../files/replace_file.ts';
 import { type HistoryEntry, isEntry } from './entry.ts';
-import { entryOfGate } from './summarise.ts';
+
+/** The folders of a data directory that have reports. */
+export const ROOMS = ['runs', 'gates', 'searches'] as const;
+export type Room = (typeof ROOMS)[number];
 
 /** Beyond this number the oldest records are deleted. */
 export const ENTRIES_MAX = 10_000;
@@ -52,9 +55,4 @@ export function keepEntry(folder: string, make: () => HistoryEntry | undefined):
     replaceFile(file, `${JSON.stringify(mask(withKnownMembers(entry, before)))}\n`);
     tidyAway(...entryFiles(dirname(dirname(file))).slice(0, -ENTRIES_MAX));
   });
-}
-
-/** Adds the gate in this folder to the history. Call it when the gate's files are written. Never throws. */
-export function keepGateEntry(folder: string, manifestFile?: string): void {
-  keepEntry(folder, () => entryOfGate(folder, manifestFile));
 }

@@ -36,6 +36,7 @@ import { environmentFacts, formatLoad, loadName, setupFacts } from '../setup_fac
 import { tellStory } from '../story/story.ts';
 import { type HistoryEntry, type MemberUsage, PERCENTILES, type Served } from './entry.ts';
 import { PERIODS, rounded, type Samples, withRange } from './noise.ts';
+import { keepEntry } from './store.ts';
 
 /** A record keeps the busiest routes and the largest members. */
 const LISTED_MAX = 30;
@@ -277,4 +278,9 @@ export function entryOfGate(folder: string, manifestFile?: string): HistoryEntry
     members: [],
     recoveries: [],
   };
+}
+
+/** Adds the gate in this folder to the history. Call it when the gate's files are written. Never throws. */
+export function keepGateEntry(folder: string, manifestFile?: string): void {
+  keepEntry(folder, () => entryOfGate(folder, manifestFile));
 }

@@ -5,24 +5,20 @@ import { setImmediate } from 'node:timers/promises';
 import { counted } from '../../../basics/counted.ts';
 import { orUndefined } from '../../../basics/or_undefined.ts';
 import { mask } from '../../../basics/secrets/mask.ts';
-import { recallRun } from '../../bundle/index.ts';
 import { datedFoldersIn, type RunDirectory } from '../../context/directory.ts';
 import type { DataDirectory } from '../../files/data_directory.ts';
 import { RUN_FILES } from '../../model/record.ts';
 import {
   entryFileOf,
   entryFiles,
-  entryOfGate,
   type HistoryEntry,
   isEntry,
   keepEntry,
   ROOMS,
   type Room,
   readEntry,
-  type Site,
-  summariseStoredRun,
-} from '../../report/index.ts';
-import { readConfinedRecord } from '../confinement.ts';
+} from '../../report/history/index.ts';
+import type { Site } from '../../report/index.ts';
 
 export class ProjectHistory implements Site {
   readonly #root: string;
@@ -119,7 +115,11 @@ export class ProjectHistory implements Site {
     }
   }
 
+  /** Records are rarely missing, so `list --runs` does not wait for the modules that make one. */
   async #summarise(directory: RunDirectory, signal: AbortSignal | undefined): Promise<HistoryEntry | undefined> {
+    const { entryOfGate, summariseStoredRun } = await import('../../report/index.ts');
+    const { recallRun } = await import('../../bundle/index.ts');
+    const { readConfinedRecord } = await import('../confinement.ts');
     if (!existsSync(join(directory.path, RUN_FILES.record))) return entryOfGate(directory.path);
     const run = { root: this.#root, record: await readConfinedRecord(directory), directory };
     recallRun(run);
