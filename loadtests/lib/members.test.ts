@@ -37,7 +37,7 @@ test('no attempt goes to a node that is no member, whoever chooses it', () => {
   operations.run(refuse, 0);
   runBlocking(
     operations.steps(
-      (attempt) => waitFor(refuse(attempt)),
+      () => waitFor(refuse()),
       () => 2,
     ),
   );

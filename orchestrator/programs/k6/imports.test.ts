@@ -69,7 +69,7 @@ test.each([
 test('a file that the library does not have', () => {
   const script = write('loadtests/steady.ts', "import { a } from '../.gameday/k6/regster.ts';\na();\n");
   const [lost] = scriptProblems(home, script);
-  expect(lost?.message).toMatch(/regster\.ts does not exist: Gameday's library has contention\.ts, .*register\.ts/);
+  expect(lost?.message).toMatch(/regster\.ts does not exist: Gameday's library has client\.ts, .*register\.ts/);
 });
 
 test('comments import nothing', () => {
