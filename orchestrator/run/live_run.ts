@@ -345,7 +345,8 @@ class LiveRun {
     this.#logClock.start();
     this.#server = await MetricsServer.start(this.#metrics);
     await this.#pushes.start(receiverPort);
-    this.#copy = await RemoteCopy.start(this.#options.remoteWrite, this.#journal.directory);
+    const warn = (message: string) => emit({ type: 'warning', message });
+    this.#copy = await RemoteCopy.start(this.#options.remoteWrite, this.#journal.directory, warn);
     await this.#machine.start();
     if (this.#rehearsal) emit({ type: 'alertmanager', url: await this.#rehearsal.start() });
   }

@@ -87,22 +87,26 @@ export function encodeWriteRequest(series: readonly WrittenSeries[]): Uint8Array
 
 /** The tags of the fields `timeseries`, `labels` and `value`, each of which is inside the one before. */
 const PATH_TO_LABEL_VALUE = [1, 1, 2].map((id) => (id << 3) | 2);
+/** The tag of a label's `name`, which Prometheus writes before the value. */
+const LABEL_NAME = (1 << 3) | 2;
 
 /** Returns the request with each label value masked. A mask is as long as its secret, so all other bytes stay as they are. */
-export function withMaskedLabels(body: Uint8Array, maskOf: (value: string) => string): Uint8Array {
+export function withMaskedLabels(body: Uint8Array, maskOf: (name: string, value: string) => string): Uint8Array {
   const plain = Buffer.from(uncompress(body));
   const reader = protobuf.Reader.create(plain);
   let isChanged = false;
+  let name = '';
   const visit = (end: number, depth: number): void => {
     if (depth === PATH_TO_LABEL_VALUE.length) {
       const value = plain.toString('utf8', reader.pos, end);
-      const masked = maskOf(value);
+      const masked = maskOf(name, value);
       if (masked !== value) isChanged = plain.subarray(reader.pos, end).fill('X').write(masked) > 0;
       reader.pos = end;
     }
     while (reader.pos < end) {
       const tag = reader.uint32();
       if (tag === PATH_TO_LABEL_VALUE[depth]) visit(reader.uint32() + reader.pos, depth + 1);
+      else if (depth === 2 && tag === LABEL_NAME) name = reader.string();
       else reader.skipType(tag & 7);
     }
   };

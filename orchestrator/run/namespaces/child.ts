@@ -54,8 +54,9 @@ export class ParentLink implements Disposable {
    */
   async reach(receiver: Endpoint | undefined): Promise<Endpoint | undefined> {
     if (receiver === undefined || !isInOwn('network')) return receiver;
-    this.#entrance = await openEntrance('127.0.0.1', 0, (socket) => send({ type: 'remoteWrite' }, socket));
-    return { url: `http://127.0.0.1:${this.#entrance.port}/write`, shown: receiver.shown, credentials: null };
+    const path = `/${crypto.randomUUID()}`;
+    this.#entrance = await openEntrance('127.0.0.1', 0, (socket) => send({ type: 'remoteWrite', path }, socket));
+    return { url: `http://127.0.0.1:${this.#entrance.port}${path}`, shown: receiver.shown, credentials: null };
   }
 
   [Symbol.dispose](): void {

@@ -13,8 +13,8 @@ export type ToParent =
   /** This is the last message. */
   | { readonly type: 'result'; readonly result: unknown }
   | { readonly type: 'event'; readonly event: RunEvent }
-  /** It carries a connection for the receiver of `--remote-write`. */
-  | { readonly type: 'remoteWrite' };
+  /** It carries a connection for the receiver of `--remote-write`, and the secret path that the child uses on it. */
+  | { readonly type: 'remoteWrite'; readonly path: string };
 
 export type ToChild =
   | ReadingAnswer

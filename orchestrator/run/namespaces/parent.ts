@@ -85,7 +85,7 @@ class ChildLink implements Disposable {
   readonly #child: ChildProcess;
   readonly #hasOwnNetwork: boolean;
   readonly #observer: ParentOptions['observer'];
-  readonly #forwarder: Server | undefined;
+  #forwarder: Server | undefined;
   readonly #entrances: Entrance[] = [];
   readonly #closed = new AbortController();
   /** Events are handled in order. */
@@ -100,12 +100,14 @@ class ChildLink implements Disposable {
     this.#child = child;
     this.#hasOwnNetwork = hasOwnNetwork;
     this.#observer = observer;
-    this.#forwarder = remoteWrite && createForwarder(remoteWrite);
     child.on('message', (message: ToParent, socket) => {
       if (message.type === 'event') this.#queue = this.#queue.then(() => this.#handle(message.event));
       else if (message.type === 'result') this.result = message.result;
       else if (message.type === 'reading') void this.#read(message, signal);
-      else if (socket) this.#forwarder?.emit('connection', socket);
+      else if (socket && remoteWrite) {
+        this.#forwarder ??= createForwarder(remoteWrite, message.path);
+        this.#forwarder.emit('connection', socket);
+      }
     });
   }
 

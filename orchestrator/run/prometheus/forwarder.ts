@@ -8,9 +8,10 @@ import { postWrite } from '../../programs/prometheus/send.ts';
 const REQUEST_HEADERS = /^(content-type|content-encoding|user-agent|retry-attempt|x-prometheus-.*)$/;
 const RESPONSE_HEADERS = /^(retry-after|x-prometheus-.*)$/;
 
-/** Returns a server that does not listen yet. `change` may replace the body of each request. */
-export function createForwarder(receiver: Endpoint, change = (body: Uint8Array) => body): Server {
+/** Returns a server that does not listen yet, and serves only the secret `path`. `change` may replace each body. */
+export function createForwarder(receiver: Endpoint, path: string, change = (body: Uint8Array) => body): Server {
   return createServer(async (request, response) => {
+    if (request.url !== path) return void response.writeHead(404).end();
     const gone = new AbortController();
     response.once('close', () => gone.abort());
     try {

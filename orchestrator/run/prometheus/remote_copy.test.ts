@@ -72,7 +72,8 @@ test('the receiver gets masked labels and the credentials, which the configurati
   const bodyWith = (...urls: string[]) =>
     encodeWriteRequest(urls.map((url) => ({ labels: { __name__: 'a', url }, samples: [{ timeMs: 1, value: 2 }] })));
   const copy = (await RemoteCopy.start(parseEndpoint(given, '--remote-write', 'GAMEDAY_REMOTE_WRITE', {}), run))!;
-  const resumed = (await RemoteCopy.start(undefined, run))!;
+  const warn = jest.fn();
+  const resumed = (await RemoteCopy.start(undefined, run, warn))!;
   try {
     knownSecrets().add('API_KEY', 'open-sesame');
     const body = bodyWith(
@@ -89,7 +90,11 @@ test('the receiver gets masked labels and the credentials, which the configurati
       '/?q=tea',
     );
     const expected = { url: `/new Basic ${btoa('me:pw')}`, body: Buffer.from(uncompress(masked)) };
+    const guessed = await fetch(new URL('/write', urlOf(copy)), { method: 'POST', body: new Uint8Array(body) });
+    expect(guessed.status).toBe(404);
     expect(requests).toEqual([expected, expected]);
+    expect(new URL(urlOf(resumed)).pathname).toBe(new URL(urlOf(copy)).pathname);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining(`port ${new URL(urlOf(copy)).port} is taken`)]]);
   } finally {
     for (const each of [copy, resumed]) each.remove();
     receiver.close().closeAllConnections();
@@ -97,4 +102,32 @@ test('the receiver gets masked labels and the credentials, which the configurati
   }
   expect(readdirSync(run.path)).toEqual([]);
   rmSync(run.path, { recursive: true });
+});
+
+test('a label is masked by its name, in the samples and in the stale markers', async () => {
+  const bodies: string[] = [];
+  const receiver = createServer(async (request, response) => {
+    bodies.push(Buffer.from(uncompress(await buffer(request))).toString('latin1'));
+    response.writeHead(204).end();
+  });
+  await once(receiver.listen(0, '127.0.0.1'), 'listening');
+  const url = `http://127.0.0.1:${(receiver.address() as AddressInfo).port}`;
+  const run = { id: 'run', path: mkdtempSync(join(tmpdir(), 'copy-')) };
+  const copy = (await RemoteCopy.start({ url, shown: url, credentials: null }, run))!;
+  try {
+    const document = new Document({});
+    copy.configure(document);
+    const labels = { __name__: 'a', a: 'k3yQ9zL0pW7mN2xA', api_key: 'k3yQ9zL0pW7mN2xA', token: 'ETH' };
+    const body = new Uint8Array(encodeWriteRequest([{ labels, samples: [{ timeMs: 1, value: 2 }] }]));
+    await fetch(document.getIn(['remote_write', 0, 'url']) as string, { method: 'POST', body });
+    const stored = { queryRange: async () => [{ labels, points: [], histograms: [] }] };
+    await copy.end(stored, 5000, new AbortController().signal);
+    const masked = expect.stringMatching(/api_key..REDACTEDX{8}.*token..ETH/s);
+    expect(bodies).toEqual([masked, masked]);
+  } finally {
+    copy.remove();
+    receiver.close().closeAllConnections();
+    forgetSecrets();
+    rmSync(run.path, { recursive: true });
+  }
 });

@@ -35,14 +35,20 @@ const POLL_MS = 50;
 const RECEIVER_FILE = '.remote-write-receiver/endpoint.json';
 
 type RunPlace = { readonly id: string; readonly path: string };
+type Saved = { readonly endpoint: Endpoint; readonly port: number; readonly path: string };
 
 export class RemoteCopy {
   readonly #endpoint: Endpoint;
   readonly #runId: string;
   readonly #runDirectory: string;
-  /** The same label values recur in every request, so each is masked only once. */
+  /** The same labels recur in every request, so each is masked only once. */
   readonly #masks = new Map<string, string>();
-  readonly #mask = (value: string) => this.#masks.getOrInsertComputed(value, () => mask(value, 'label'));
+  /** A label is masked as part of a selector, where `api_key` names a secret, and `token="ETH"` does not. */
+  readonly #mask = (name: string, value: string) =>
+    this.#masks.getOrInsertComputed(`any_metric{${name}="${value}"}`, (selector) =>
+      mask(selector, 'label').slice(-2 - value.length, -2),
+    );
+  #path = `/${crypto.randomUUID()}`;
   #forwarder: Server | undefined;
   #isEmpty = false;
 
@@ -52,29 +58,34 @@ export class RemoteCopy {
     this.#runDirectory = run.path;
   }
 
-  /** Starts the forwarder. A resumed run finds its receiver, and the port to which its Prometheus sends, in `RECEIVER_FILE`. */
-  static async start(given: Endpoint | undefined, run: RunPlace): Promise<RemoteCopy | undefined> {
+  /** Starts the forwarder. A resumed run finds its receiver, and the address to which its Prometheus sends, in `RECEIVER_FILE`. */
+  static async start(given: Endpoint | undefined, run: RunPlace, warn?: (message: string) => void) {
     const file = join(run.path, RECEIVER_FILE);
-    const { endpoint = given, port = 0 } = jsonOrUndefined<{ endpoint: Endpoint; port: number }>(file) ?? {};
+    const { endpoint = given, port = 0, path } = jsonOrUndefined<Saved>(file) ?? {};
     if (endpoint === undefined) return undefined;
     // Like Prometheus, the forwarder trusts the system's certificate authorities.
     if (endpoint.url.startsWith('https:'))
       setDefaultCACertificates([...getCACertificates(), ...getCACertificates('system')]);
     const { withMaskedLabels } = await import('../../programs/prometheus/remote_write.ts');
     const copy = new RemoteCopy(endpoint, run);
-    const server = createForwarder(endpoint, (body) => withMaskedLabels(body, copy.#mask)).unref();
+    copy.#path = path ?? copy.#path;
+    const server = createForwarder(endpoint, copy.#path, (body) => withMaskedLabels(body, copy.#mask)).unref();
     const listen = (wanted: number) => once(server.listen(wanted, '127.0.0.1'), 'listening');
     await listen(port).catch(() => listen(0));
     copy.#forwarder = server;
+    if (port !== 0 && port !== copy.#port)
+      warn?.(
+        `port ${port} is taken, so the rest of the run does not reach ${endpoint.shown}; the verdict is not affected`,
+      );
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, JSON.stringify({ endpoint, port: copy.#port }), { mode: 0o600 });
+    writeFileSync(file, JSON.stringify({ endpoint, port: copy.#port, path: copy.#path }), { mode: 0o600 });
     return copy;
   }
 
   /** Adds the receiver to a Prometheus configuration. */
   configure(document: Document): void {
     const receiver = {
-      url: `http://127.0.0.1:${this.#port}/write`,
+      url: `http://127.0.0.1:${this.#port}${this.#path}`,
       send_native_histograms: true,
       queue_config: {
         batch_send_deadline: '1s',
@@ -143,7 +154,7 @@ export class RemoteCopy {
     const own = run_id ?? exported_run_id;
     const exported = own === undefined || own === this.#runId ? undefined : { exported_run_id: own };
     const all = Object.entries({ ...labels, ...exported, run_id: this.#runId });
-    return Object.fromEntries(all.map(([name, value]) => [name, this.#mask(value)]));
+    return Object.fromEntries(all.map(([name, value]) => [name, this.#mask(name, value)]));
   }
 
   /** Whether `drain` found that the receiver has taken no sample. */
