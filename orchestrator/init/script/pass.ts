@@ -5,9 +5,9 @@ import {
   AROUND_PATH,
   alternativesOf,
   capturedBy,
+  isLoginPage,
   isRead,
   type LeftOut,
-  LOGIN_PAGE,
   nameOf,
   needsOf,
   type Step,
@@ -110,5 +110,5 @@ function failureOf({ redirect, location = '', isApi }: Step, reply: Reply): stri
 }
 
 export function isDenied({ status, headers }: Reply): boolean {
-  return status === 401 || status === 403 || (status >= 300 && LOGIN_PAGE.test(headers.location ?? ''));
+  return status === 401 || status === 403 || (status >= 300 && isLoginPage(headers.location ?? ''));
 }

@@ -115,10 +115,15 @@ export interface Plan {
   readonly leftOut: readonly LeftOut[];
 }
 
-/** Matches the address of a login page, without its query. */
-export const LOGIN_PAGE = /^[^?]*(log_?in|sign_?in|\b(log-in|sign-in|o?auth2?|authorize|sso)\b)/i;
+/** Matches the path of a login page, by whole words. `auth` has to end it, since an application may have any page below that. */
+export const LOGIN_PAGE =
+  /((^|[^A-Za-z])(log|sign)|Log|Sign)[-_]?[Ii]n(?![a-z])|\b([Aa]uth(orize)?\/?$|(oauth2?|sso|OAuth2?|SSO)\b)/;
 /** Matches what stands before and after the path of an address. */
-export const AROUND_PATH = /^\w+:\/\/[^/]+|[?#].*/g;
+export const AROUND_PATH = /^(\w+:)?\/\/[^/?#]+|[?#].*/g;
+
+export function isLoginPage(address: string): boolean {
+  return LOGIN_PAGE.test(address.replace(AROUND_PATH, ''));
+}
 
 /** Returns the variable for a secret header, cookie or parameter: `API_KEY` for `X-Api-Key`. */
 export function variableFor(name: string, place: string): Variable {

@@ -66,8 +66,9 @@ function take(name, response, place) {
 }`;
 const IS_AS_RECORDED = `/** A redirect succeeds if it goes where it did in the recording, and not to a login page. */
 function isAsRecorded({ status, headers: { Location = '' } }, { redirect, location = '' }) {
-  if (status !== redirect || ${LOGIN_PAGE}.test(Location)) return false;
-  return new RegExp(location).test(Location.replace(${AROUND_PATH}, ''));
+  const path = Location.replace(${AROUND_PATH}, '');
+  if (${LOGIN_PAGE}.test(path)) return false;
+  return status === redirect && new RegExp(location).test(path);
 }`;
 const QUERY_TEXT = `
     .flatMap(([key, values]) => [values].flat().map((value) => [key, value].map(encodeURIComponent).join('=')))

@@ -160,6 +160,21 @@ test.each<[string, string, Exchange]>([
   ['555 0100', 'POST /a', { json: { contact: '+1 202 555 0100' } }],
   ['1985', 'POST /a', { json: { dateOfBirth: '1985-03-12' } }],
   ['52.52', 'POST /a', { json: { lat: 52.52 } }],
+  ['6789', 'POST /a', { json: { social_security_number: '123-45-6789' } }],
+  ['4567', 'POST /a', { json: { license_number: 'D1234567' } }],
+  ['4567', 'POST /a', { json: { memberNumber: 1234567 } }],
+  ['4567', 'POST /a', { json: { national_id: '1234567' } }],
+  ['1990', 'POST /a', { json: { birth_year: 1990 } }],
+  ['1990', 'GET /a?variables={"birthYear":1990}', {}],
+  ['cd34', 'POST /a', { json: { voucher: 'ab12-cd34-ef56' } }],
+  ['jane', 'POST /a', { json: { owner: 'jane1990' } }],
+  ['Jane', 'POST /a', { json: { ref: 'for Jane Doe' } }],
+  ['Jane', 'POST /a', { json: { note: '[urgent] Jane Doe, 12 Main St' } }],
+  ['Jane', 'POST /a', { json: { note: '<urgent> Jane Doe', more: '{Jane Doe}', to: '["Jane Doe"]' } }],
+  ['Jane', 'POST /a', { xml: `<a to="Jane Doe" firstName='Jane'><name lang="en">Jane</name></a>` }],
+  ['Jane', 'POST /a', { xml: '<a><![CDATA[Jane Doe]]></a>' }],
+  ['Jane', "GET /a?filter=name+eq+'Jane'+or+contains(note,'Jane+Doe')", {}],
+  ['Jane', 'GET /a?filter=Jane+Doe', {}],
 ])('the plan keeps the request, but not the text %s: %s', (text, line, exchange) => {
   const plan = planOf(entry('GET /'), entry(line, exchange));
   expect(plan.leftOut).toEqual([]);
@@ -183,6 +198,31 @@ test("the application's own constants stay", () => {
   expect(planOf(entry('POST /a', { json, headers })).steps).toMatchObject([{ body: { json }, headers }]);
 });
 
+test.each([
+  ...[
+    'sha256',
+    'last30days',
+    'utf-8',
+    'gpt-4',
+    '#ff8800',
+    'eu-west-1',
+    '-122.5,-37.7,-122.3,37.8',
+    '2026-12',
+    '+02:00',
+  ].map((value) => ['option', value]),
+  ['order_number', 'A-1234567'],
+  ['license', 'MIT'],
+  ['filter', "status eq 'open' and price gt 5"],
+  ['query', '{ items(unit: "kg") { id } }'],
+  [
+    'data',
+    '<?xml version="1.0" encoding="UTF-8"?>\n<a xmlns:s="http://a.test/2001/s">\n  <s:n unit="kg">5</s:n>\n</a>',
+  ],
+])('the field %s keeps %s', (name, value) => {
+  const json = { [name]: value };
+  expect(planOf(entry('POST /a', { json })).steps).toMatchObject([{ body: { json } }]);
+});
+
 const redirectTo = (location: string) => ({ status: 302, sets: { Location: location } });
 
 test('a recorded redirect to a login is no success', () => {
@@ -190,13 +230,25 @@ test('a recorded redirect to a login is no success', () => {
     entry('GET /orders', redirectTo('/anmelden')),
     entry('GET /orders'),
     entry('GET /admin', redirectTo('/users/sign-in?next=/admin')),
-    entry('POST /cart', redirectTo('https://login.shop.example/')),
+    entry('POST /cart', redirectTo('https://id.shop.example/oauth2/authorize')),
   );
   expect(steps).toMatchObject([{ route: '/orders', redirect: undefined }]);
   expect(leftOut.map(({ name }) => name)).toEqual(['GET /admin', 'POST /cart']);
 });
 
 test.each([
+  ...['/contracts/7/signing', '/catalog_index', '/auth/profile', 'http://auth/a', '//login.test/a', '/a#login'].map(
+    (location) => [location, 1] as const,
+  ),
+  ...['/wp-login.php', '/Account/LogIn', '/ServiceLogin', '/auth/?to=a', '/sso/start'].map(
+    (location) => [location, 0] as const,
+  ),
+])('only whole words of the path make a login page: %s', (location, count) => {
+  expect(planOf(entry('GET /'), entry('POST /a', redirectTo(location))).steps).toHaveLength(1 + count);
+});
+
+test.each([
+  ['http://auth/users/8', true],
   ['/users/8?new=1', true],
   ['http://localhost:8080/users/8', true],
   ['/users/sign_in', false],

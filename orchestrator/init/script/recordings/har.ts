@@ -6,8 +6,8 @@ import { bytesOf, type Entry, type Har } from '../../../programs/stand_ins/har.t
 import {
   AROUND_PATH,
   type Capture,
+  isLoginPage,
   type LeftOut,
-  LOGIN_PAGE,
   nameOf,
   type Plan,
   type Step,
@@ -176,7 +176,7 @@ function isTurnedAway(exchange: Exchange, all: readonly Exchange[]): boolean {
   const target = redirectOf(exchange);
   const isSameRead = ({ url, request }: Exchange) => request?.method === 'GET' && url.href === exchange.url.href;
   const isServed = (each: Exchange) => isSameRead(each) && each.response?.status === 200;
-  return target !== undefined && (LOGIN_PAGE.test(target) || (isSameRead(exchange) && all.some(isServed)));
+  return target !== undefined && (isLoginPage(target) || (isSameRead(exchange) && all.some(isServed)));
 }
 
 function reasonOf({ request = {}, response = {} }: Exchange): string | undefined {
