@@ -55,11 +55,14 @@ export function receivedFindings(record: RunRecord, traffic: Traffic): RawFindin
   const signs = awaited.flatMap((name) => received?.find((each) => each.service === name && hasGrown(each)) ?? []);
   if (signs.length > 0) return [shown(`behind ${proxies}, ${listText(signs.map(rateText))}`), ...ofIdle];
   const measured = awaited.flatMap((name) => received?.findLast(({ service }) => service === name) ?? []);
+  const remedy = record.kubernetes
+    ? 'give its image `sh`, `cat` and `sleep`, with which a run reads the received bytes'
+    : `name the service that the script tests in ${field}`;
   if (measured.length === 0)
     return [
       missing(
-        `the requests went to ${proxies}, and nothing shows whether they reached ${listText(awaited)}: name the service that ` +
-          `the script tests in ${field}, keep a few seconds of the load and of \`settle\` free of faults, or export a request counter from the service`,
+        `the requests went to ${proxies}, and nothing shows whether they reached ${listText(awaited)}: ${remedy}, ` +
+          'keep a few seconds of the load and of `settle` free of faults, or export a request counter from the service',
       ),
     ];
   const calm =

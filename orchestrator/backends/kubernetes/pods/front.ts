@@ -36,8 +36,9 @@ export async function openFront(copy: PodCopy): Promise<Front | undefined> {
   if (planned === undefined || order.visit !== undefined) return planned?.front;
   const { front, routes, called } = planned;
   const nodes = members.map(({ workload }) => workload);
+  const warn = (message: string) => run.options.emit({ type: 'warning', message });
   const follow = (name: string) =>
-    members.filter(({ workload }) => workload === name).map((pod) => followPod(copy, pod));
+    members.filter(({ workload }) => workload === name).map((pod) => followPod(copy, pod, warn));
   return { ...front, reception: await followReception({ called, tested: routes.tested, nodes, follow }) };
 }
 

@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { expect, test } from '@jest/globals';
+import { expect, jest, test } from '@jest/globals';
 import { until } from '../../../../basics/until.ts';
 import { object } from '../testing/chart.ts';
 import { followPod } from './received_bytes.ts';
@@ -20,9 +20,34 @@ test.each([
       return { stdout: Readable.from([line(10, 100), line(11, 400), line(13, 500)]) };
     };
     const ended = new AbortController();
-    const steps = followPod({ api: { exec } as never, signal: ended.signal }, { pod });
+    const steps = followPod({ api: { exec } as never, signal: ended.signal }, { pod }, jest.fn());
     await until(() => steps.length === 2);
     ended.abort();
     expect([steps.map(({ rate }) => rate), asked]).toEqual([[300, 50], [from]]);
   },
 );
+
+async function followFailing(failures: number) {
+  jest.useFakeTimers({ doNotFake: ['nextTick', 'setImmediate'] });
+  const pod = object('Pod', 'api-0', { spec: { containers: [{ name: 'api' }] } });
+  let left = failures;
+  const exec = async () => {
+    if (left-- > 0) throw new Error('403 Forbidden');
+    return { stdout: Readable.from([line(10, 100), line(11, 400)]) };
+  };
+  const [ended, warn] = [new AbortController(), jest.fn()];
+  const steps = followPod({ api: { exec } as never, signal: ended.signal }, { pod }, warn);
+  await jest.advanceTimersByTimeAsync(60_000);
+  ended.abort();
+  jest.useRealTimers();
+  return { steps, warnings: warn.mock.calls.flat() };
+}
+
+test('a reading that fails at first is tried again', async () => {
+  const { steps, warnings } = await followFailing(1);
+  expect([steps[0]?.rate, warnings]).toEqual([300, []]);
+});
+
+test('a reading that keeps failing ends with its error', async () => {
+  expect(await followFailing(100)).toEqual({ steps: [], warnings: [expect.stringMatching(/api-0.*403 Forbidden/)] });
+});
