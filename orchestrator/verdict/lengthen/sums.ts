@@ -4,9 +4,9 @@
  */
 
 import type { SyntaxNode } from '@lezer/common';
-import { calledFunction } from '../../inputs/rules/expression.ts';
+import { calledFunction, operands, textOf } from '../../inputs/rules/expression.ts';
 import { meets } from '../../inputs/rules/matching.ts';
-import { type Part, partsOf } from '../../inputs/rules/stretch/parts.ts';
+import { evaluateConstant, type Part, partsOf } from '../../inputs/rules/stretch/parts.ts';
 import { aggregationOf, listedLabels, selectorsIn } from '../dead_ends/site.ts';
 import type { Subject } from './layout.ts';
 import type { Track } from './tracks.ts';
@@ -18,15 +18,19 @@ type View = (labels: Track['labels']) => unknown;
 export interface Summed {
   /** Only counters that never rose are added up, which changes no result. */
   readonly exact: readonly Track[];
-  /** All are added up. While a counter is near 0, `rate` reads it a little differently than it does the sum. */
+  /**
+   * All are added up. `rate` extrapolates no counter below 0, so it may read their sum a little too high. These are the exact
+   * tracks if that could silence the rule.
+   */
   readonly rough: readonly Track[];
 }
 
 /** @param intervalOf gives the time between two samples of a track */
 export function summedTracks({ tracks, rule, rules }: Subject, intervalOf: (track: Track) => number): Summed {
-  const selectors = partsOf(rule, rules).filter(({ node }) => node.name === 'VectorSelector');
+  const parts = partsOf(rule, rules);
+  const selectors = parts.filter(({ node }) => node.name === 'VectorSelector');
   const uses = Map.groupBy(selectors, (part) => selectorsIn(part)[0]!.name);
-  const sums = new Map([...uses].map(([name, parts]) => [name, parts.map(sumAround)]));
+  const sums = new Map([...uses].map(([name, same]) => [name, same.map(sumAround)]));
   const alike = Map.groupBy(tracks, (track) => {
     const around = sums.get(track.labels.__name__!);
     if (around === undefined || around.includes(undefined) || !isAddable(track)) return track;
@@ -37,7 +41,21 @@ export function summedTracks({ tracks, rule, rules }: Subject, intervalOf: (trac
   const apart = groups.flatMap((same) => [
     ...Map.groupBy(same, (track) => track.totals.at(-1) === 0 || track).values(),
   ]);
-  return { exact: apart.map((same) => same.reduce(add)), rough: groups.map((same) => same.reduce(add)) };
+  const exact = apart.map((same) => same.reduce(add));
+  return { exact, rough: parts.every(keepsOrder) ? groups.map((same) => same.reduce(add)) : exact };
+}
+
+/** Whether higher operands can neither lower the part's value nor take it away. A divisor or a bucket can. */
+function keepsOrder({ node, text }: Part): boolean {
+  if (node.name === 'BinaryExpr') {
+    const limit = evaluateConstant({ node: operands(node)[1]!, text });
+    const operator = textOf(node.firstChild!.nextSibling!, text);
+    return (
+      /^(\+|and)$/.test(operator) || (/^>=?$/.test(operator) && limit >= 0) || (/^[*/]$/.test(operator) && limit > 0)
+    );
+  }
+  const name = calledFunction(node, text) || aggregationOf(node, text) || node.name;
+  return /^(rate|increase|sum|max|(Vector|Matrix)Selector|(Paren|Offset)Expr|NumberDurationLiteral)$/.test(name);
 }
 
 /** A sum would hide the reset of one counter, or take it for a reset of all. */
