@@ -5,7 +5,7 @@ import { temporaryFolder } from '../../basics/testing/folders.ts';
 import type { FaultKind } from '../model/fault_kinds.ts';
 import type { Objection } from '../model/trial.ts';
 import type { Design } from './design.ts';
-import { type Behaviour, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
+import { type Behaviour, type FakeOptions, fakeManifest, fakeSearch, LOST } from './testing/fake_search.ts';
 
 const parent = temporaryFolder();
 
@@ -104,6 +104,22 @@ describe('of trials side by side', () => {
     expect(designs.slice(4)).toEqual([designs[1]]);
     expect(result).toMatchObject({ jobs: 3, findings: [{ trial: 2, count: 3, hasRepeated: true }] });
     expect(readdirSync(join(base, 'runs'))).toEqual([]);
+  });
+
+  test('the others resume while the repeat only waits for a replica that has stopped', async () => {
+    const begun: number[] = [];
+    const whileChecking: FakeOptions['whileChecking'] = async (designs, pass) => {
+      const before = designs.length;
+      for (const ms of [9000, 1000]) {
+        pass(ms);
+        for (let turn = 0; turn < 5; turn += 1) await new Promise(setImmediate);
+        begun.push(designs.length - before);
+      }
+    };
+    const behaviour: Behaviour = (_, __, number) => [2, 5].includes(number) && { objections: [STUCK] };
+    const { result } = await fakeSearch(parent, behaviour, { ...options, whileChecking });
+    expect(begun.map(Math.sign)).toEqual([0, 1]);
+    expect(result.findings).toMatchObject([{ trial: 2, hasRepeated: true }]);
   });
 
   test('a timeout that does not repeat alone is neither a finding nor a pass', async () => {

@@ -1,6 +1,7 @@
 /** A search without processes: a function says what each trial finds, and the clock advances by the trial's length. */
 import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { System, SystemManifest } from '../../../api/system.ts';
 import { Prng } from '../../../basics/prng.ts';
 import { completeManifest } from '../../inputs/manifest/complete.ts';
@@ -83,6 +84,8 @@ export interface FakeOptions extends Partial<Budgets>, Pick<SearchContext, 'shar
   readonly signal?: AbortSignal;
   /** Whether an ordinary run shows the finding. */
   readonly shows?: () => boolean;
+  /** Holds a trial that is repeated alone while its checkers wait. It gets the trials so far, and can let time pass. */
+  readonly whileChecking?: (designs: readonly Design[], pass: (ms: number) => void) => Promise<unknown>;
 }
 
 /** How a trial differs from one without an objection. @param number counts all trials, from 1 */
@@ -98,7 +101,8 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
   const runner: TrialRunner = {
     hasRoom: (running) => running < (options.jobs ?? 1),
     now: () => now,
-    async trial(design, trialSeed) {
+    ...(options.whileChecking && { nextLook: () => nextTurn() }),
+    async trial(design, trialSeed, { onChecking } = {}) {
       const changes = behaviour(design, new Prng(trialSeed), designs.push(design));
       signal.throwIfAborted();
       const directory = join(base, 'runs', String(designs.length));
@@ -106,6 +110,8 @@ export async function fakeSearch(parent: string, behaviour: Behaviour, options: 
       writeFileSync(join(directory, 'history'), '');
       const result = { ...cleanResult(design, directory), ...changes };
       now += 1000 * result.seconds;
+      onChecking?.();
+      if (onChecking) await options.whileChecking?.(designs, (ms) => (now += ms));
       return result;
     },
     report: async () => ((options.shows?.() ?? true) ? join(base, 'report.html') : undefined),
