@@ -1,6 +1,7 @@
 /** Tells whether the code of a system has changed between two runs. */
+
 import { createHash } from 'node:crypto';
-import { createReadStream } from 'node:fs';
+import { hashFile } from '../files/hash_file.ts';
 import type { RunRecord } from '../model/record.ts';
 import { findProgram } from '../programs/process/mark.ts';
 import type { StartedCommand } from '../programs/process/started_commands.ts';
@@ -21,7 +22,7 @@ export async function hashOfCode(record: RunRecord, runDirectory: string, comman
   const files = new Set([...recorder.paths, ...started].filter((file) => file !== scenarioPath));
   const hashes: string[] = [];
   // A folder that was left out has no content to read.
-  for (const file of files) hashes.push(await hashOfFile(file).catch(() => ''));
+  for (const file of files) hashes.push(await hashFile(file).catch(() => ''));
   const images = commands.map(({ image }) => image ?? '');
   // The four systems come with Gameday.
   const versions = [
@@ -31,10 +32,4 @@ export async function hashOfCode(record: RunRecord, runDirectory: string, comman
   return createHash('sha256')
     .update(JSON.stringify([[...new Set([...hashes, ...images])].sort(), versions]))
     .digest('hex');
-}
-
-async function hashOfFile(file: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const chunk of createReadStream(file)) hash.update(chunk);
-  return hash.digest('hex');
 }

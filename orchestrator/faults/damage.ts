@@ -1,11 +1,12 @@
 /** Damages one file of a folder, as a bad disk would. A seed chooses the file and the position. */
-import { createHash } from 'node:crypto';
-import { constants, createReadStream } from 'node:fs';
+
+import { constants } from 'node:fs';
 import { type FileHandle, lstat, open, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
 import { glob } from 'tinyglobby';
 import { counted } from '../../basics/counted.ts';
 import type { Prng } from '../../basics/prng.ts';
+import { hashFile } from '../files/hash_file.ts';
 import type { FileDamage } from '../model/fault_kinds.ts';
 
 export interface Damage {
@@ -120,10 +121,4 @@ async function usedBytes(file: FileHandle, size: number): Promise<number> {
 async function readAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
   const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, position);
   return buffer.subarray(0, bytesRead);
-}
-
-async function hashFile(path: string): Promise<string> {
-  const hash = createHash('sha256');
-  for await (const chunk of createReadStream(path)) hash.update(chunk);
-  return hash.digest('hex');
 }

@@ -1,6 +1,6 @@
 /** A trial is a scenario that is run without Prometheus. Only the safety checkers judge it. */
 
-import type { ConnectionMethods } from './bridge.ts';
+import { type ConnectionMethods, LEADER } from './bridge.ts';
 import type { NodeCallCount } from './crash_points.ts';
 import type { FaultKind } from './fault_kinds.ts';
 
@@ -70,6 +70,11 @@ export interface LoggedPattern {
   readonly node: number;
   /** The start of the window, from the start of the load. It is negative for the lines of the first start. */
   readonly fromMs: number;
+}
+
+/** Whether a role, as `RoleChange` words it, includes that of the leader. */
+export function isLeading(role: string): boolean {
+  return role.split('+').includes(LEADER);
 }
 
 export interface TrialResult {

@@ -314,7 +314,7 @@ export class Experiment {
     const { home, scenario } = options.loaded;
     const { script, durationMs } = scenario.load;
     await this.assertReadyForLoad();
-    const statuses = this.#chain && namedStatuses(scriptFile(home, scenario.load));
+    const statuses = namedStatuses(scriptFile(home, scenario.load));
     await load.calibrate();
     await load.begin(durationMs);
     this.#loadStartedAt = Date.now();

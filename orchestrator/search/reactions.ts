@@ -1,6 +1,5 @@
 /** What the search has learnt about how the system reacts to the loss of a node. */
-import { LEADER } from '../model/bridge.ts';
-import type { TrialResult } from '../model/trial.ts';
+import { isLeading, type TrialResult } from '../model/trial.ts';
 import { holdMsFor } from './list/experiment.ts';
 
 /** How long the leader is away until another one is seen. Most systems need only the first try. */
@@ -42,13 +41,12 @@ export class Reactions implements SavedReactions {
     this.#probes += 1;
     if (fault?.atMs === undefined) return;
     const { atMs: from, healedAtMs: to = Number.POSITIVE_INFINITY, nodes } = fault;
-    const leads = (role: string) => role.split('+').includes(LEADER);
-    const others = roleChanges.filter(({ node, role }) => !nodes.includes(node) && leads(role));
+    const others = roleChanges.filter(({ node, role }) => !nodes.includes(node) && isLeading(role));
     const change = others.find(({ atMs }) => atMs > from && atMs < to);
     // A node that already leads a shard keeps its role when it takes over another. Then the old leader shows the
     // election, by coming back as a follower, and the length of the fault is the best estimate.
     const follows = roleChanges.some(
-      ({ atMs, node, role }) => atMs > to && nodes.includes(node) && role !== 'down' && !leads(role),
+      ({ atMs, node, role }) => atMs > to && nodes.includes(node) && role !== 'down' && !isLeading(role),
     );
     if (change !== undefined) this.electionMs = Math.round(change.atMs - from);
     else if (follows && others.some(({ atMs }) => atMs <= from)) this.electionMs = Math.round(to - from);

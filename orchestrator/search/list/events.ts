@@ -4,7 +4,7 @@
  */
 import { LEADER } from '../../model/bridge.ts';
 import { FAULTS } from '../../model/fault_kinds.ts';
-import type { TrialResult } from '../../model/trial.ts';
+import { isLeading, type TrialResult } from '../../model/trial.ts';
 import { type Design, type Fault, type When, wholeSeconds } from '../design.ts';
 import { BRIEF_MS, designOf, type Experiment, idOf, RECOVERY_MS, type Step, stepsText } from './experiment.ts';
 import { allows, type Board, CRASHES, CUTS, isChange } from './moves.ts';
@@ -68,7 +68,7 @@ export function eventsIn(
       return { when: { log: pattern }, source, step: cause.step, rank };
     });
   });
-  const elections = roleChanges.filter(({ role }) => role.split('+').includes(LEADER));
+  const elections = roleChanges.filter(({ role }) => isLeading(role));
   const ofRoles = (stage === 'singles' ? elections : []).flatMap(({ atMs, node }) => {
     const cause = causeAt(atMs);
     if (cause === undefined || cause.nodes.includes(node)) return [];
